@@ -8,9 +8,9 @@ import { planes, type SeatReport } from "../../../lib/protocol/lab/wire";
 import type { Outcome } from "../../../lib/protocol/operation";
 import { origin as beginning } from "../../../lib/protocol/position";
 import type { View } from "../../../lib/protocol/view";
-import { shipEveryMs } from "../../../lib/runtime/shipping";
 import { reportOf } from "../../../lib/site/report";
 import { whyRelayed } from "../../../server/pod/pod";
+import { type Copying, createCopying, letterBytes, writeEveryMs } from "./copying";
 import { openPlainSocket } from "./plain-socket";
 
 /** A seat to sit on: its proof, its site, and the sites of its pod. */
@@ -36,10 +36,8 @@ export function emptyTally(): Tally {
 
 const encoder = new RelayEncoder();
 const reportEveryMs = 1_000;
-const eventsPerBatch = 20;
-/** What keeps a link company, and what the leader's log takes: an entry or two. */
-const [companyBytes, entryBytes] = [40, 300];
-const [nothingYet, copied] = [new Uint8Array(companyBytes), new Uint8Array(entryBytes)];
+/** What keeps a link company. */
+const probe = new Uint8Array(29);
 
 /**
  * A tab without an engine and without eyes: on the wire it does what a page does in a lesson, at the same pace and in
@@ -52,7 +50,9 @@ export async function openTab(
 ): Promise<{ readonly close: () => void }> {
   let view: View | null = null;
   let beats = 0;
-  let told = 0;
+  let copying: Copying | null = null;
+  const sizes = letterBytes(site as SiteId, pod as readonly SiteId[]);
+  const [entry, receipt] = [new Uint8Array(sizes.append), new Uint8Array(sizes.ack)];
 
   function send(packet: string | Uint8Array, socket = main): void {
     tally.messages += 1;
@@ -92,7 +92,8 @@ export async function openTab(
     } else if (head.startsWith(`42${planes.coordination}`)) {
       const [, message] = JSON.parse(packet.toString().slice(planes.coordination.length + 3));
       onCoordinator(message);
-    } else {
+    } else if (head.startsWith(stored)) onStored(Number.parseInt(head.slice(stored.length), 10));
+    else {
       const asked = /^42(\/\w+),(\d+)\["(faults|request)",/.exec(head);
       if (asked !== null) send(`43${asked[1]},${asked[2]}${JSON.stringify([answerTo(packet.toString())])}`);
     }
@@ -104,6 +105,16 @@ export async function openTab(
       view = message.view;
       beat();
     }
+  }
+
+  function ship(events: readonly unknown[]): void {
+    send(`42${planes.control},1${JSON.stringify(["trace", "pod-1", events])}`);
+  }
+
+  /** The first answer says where the trace goes on. */
+  function onStored(upTo: number): void {
+    copying ??= createCopying(site as SiteId, pod as readonly SiteId[], { firstE: upTo + 1, ship });
+    copying.stored(upTo);
   }
 
   /** It confirms faults by their version, and takes every operation. */
@@ -135,32 +146,31 @@ export async function openTab(
   function keepCompany(): void {
     for (let n = 0; n < (2 * far.length) / relayedBeats; n += 1) {
       frames += 1;
-      speakTo(far[frames % far.length] ?? "", nothingYet);
+      speakTo(far[frames % far.length] ?? "", probe);
     }
   }
 
   /** The leader's log goes to every copy, and each says what it has. */
   function replicate(): void {
-    if (isLeader()) for (const to of far) speakTo(to, copied);
+    if (view !== null) copying?.goOn(view);
+    if (isLeader()) for (const to of far) speakTo(to, entry);
   }
 
   function onFrame(frame: Buffer, isText: boolean): void {
     tally.messages += 1;
-    if (isText || frame.length < entryBytes || view === null || view.primary === null) return;
-    speakTo(view.primary, nothingYet);
+    if (isText || frame.length < entry.length || view === null || view.primary === null) return;
+    speakTo(view.primary, receipt);
   }
 
   const report = `42${control},${JSON.stringify(["report", reportFrom(site, pod)])}`;
   const stops = [
     inOwnTime(keepCompany, 1_000),
-    inOwnTime(replicate, 500),
+    inOwnTime(replicate, writeEveryMs),
     stopBeating,
     inOwnTime(() => send(report), reportEveryMs),
-    inOwnTime(() => {
-      send(`42${control},1["trace","pod-1",[${batchOf(site, told)}]]`);
-      told += eventsPerBatch;
-    }, shipEveryMs),
+    () => copying?.close(),
   ];
+  setTimeout(() => ship([]), Math.random() * reportEveryMs);
   return {
     close() {
       for (const stop of stops) stop();
@@ -179,17 +189,7 @@ function inOwnTime(run: () => void, everyMs: number): () => void {
 }
 
 const news = new RegExp(`^42${planes.control},\\["(picture|timeline)"`);
-
-/** The next messages of a site, as lines of its trace. */
-function batchOf(site: string, told: number): string {
-  const at = Date.now();
-  const times = `"atMs":1,"errMs":1,"wallMs":${at},"hlc":[${at},0]`;
-  return Array.from({ length: eventsPerBatch }, (_, n) => {
-    const e = told + n + 1;
-    const what = `"kind":"send","from":"${site}","to":"${site}","msg":"append","size":300`;
-    return `{"site":"${site}","e":${e},"vc":{"${site}":${e}},${times},${what}}`;
-  }).join();
-}
+const stored = `43${planes.control},1[`;
 
 /** The members of its pod to which a tab has no direct path (`server/pod/pod.ts`). */
 function relayed(site: string, pod: readonly string[]): readonly string[] {

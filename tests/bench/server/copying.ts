@@ -1,0 +1,117 @@
+import type { Timing } from "../../../lib/net/timing";
+import type { OpId, SiteId } from "../../../lib/protocol/ids";
+import type { SiteMessage } from "../../../lib/protocol/site/message";
+import type { TraceEvent } from "../../../lib/protocol/trace";
+import type { View } from "../../../lib/protocol/view";
+import { byteCodec } from "../../../lib/runtime/codec";
+import { createRecorder, type Recorder } from "../../../lib/runtime/recorder";
+
+/** The leader of each class writes this often, and everybody copies it. */
+export const writeEveryMs = 500;
+
+/** What a site records while the leader's log is copied, without an engine that would copy it. */
+export type Copying = Pick<Recorder, "stored" | "close"> & {
+  /** Records the writes that are due. */
+  readonly goOn: (view: View) => void;
+};
+
+const timing: Timing = {
+  now: () => performance.now(),
+  after(ms, run) {
+    const timer = setTimeout(run, ms);
+    return () => clearTimeout(timer);
+  },
+};
+
+/** The recorder is that of every tab, so the trace has its true size: most of an event is its vector clock. */
+export function createCopying(
+  site: SiteId,
+  pod: readonly SiteId[],
+  { firstE, ship }: { readonly firstE: number; readonly ship: (events: readonly TraceEvent[]) => void },
+): Copying {
+  const openedAt = performance.now();
+  const time = () => ({ atMs: performance.now() - openedAt, errMs: 1, wallMs: Date.now() + Math.random() });
+  const recorder = createRecorder({
+    ...{ site, firstE, timing, time, ship },
+    ...{ line: () => null, onEvent() {}, onSkipped() {} },
+  });
+  const others = pod.filter((other) => other !== site);
+  let lsn = dueLsn();
+
+  function lead(epoch: number): void {
+    const write = writeOf(site, epoch, lsn);
+    const call = { id: write.op, session: `${site}.a`, f: write.f, key: write.key, arg: write.arg };
+    recorder.record({ kind: "invoke", ...call });
+    recorder.record({ kind: "append", ...write });
+    recorder.record({ kind: "persist", position: write.position, records: 1 });
+    recorder.record({ kind: "ok", ...call, value: null, version: write.op, servedBy: site, epoch });
+    for (const to of others) recorder.sent(to, appendOf(site));
+    for (const from of others) recorder.received(from, ackOf(site), stampOf([from], lsn));
+  }
+
+  /** Where nobody leads, the messages are those by which sites compare notes. */
+  function follow({ primary, epoch }: View): void {
+    const from = primary ?? others[0] ?? site;
+    recorder.received(from, appendOf(from), stampOf(pod, lsn));
+    if (primary !== null) {
+      const write = writeOf(primary, epoch, lsn - 1);
+      recorder.record({ kind: "apply", ...write });
+      recorder.record({ kind: "persist", position: write.position, records: 1 });
+    }
+    recorder.sent(from, ackOf(from));
+  }
+
+  return {
+    stored: recorder.stored,
+    close: recorder.close,
+    goOn(view) {
+      while (lsn < dueLsn()) {
+        lsn += 1;
+        if (view.primary === site) lead(view.epoch);
+        else follow(view);
+      }
+    },
+  };
+}
+
+/** The sizes of the two letters of a write, as the codec of the tabs makes them. */
+export function letterBytes(leader: SiteId, pod: readonly SiteId[]): { append: number; ack: number } {
+  const sizeOf = (m: SiteMessage) => {
+    const frame = byteCodec.encode({ m, t: stampOf(pod, 1000) });
+    return frame.ok ? frame.value.length : 0;
+  };
+  return { append: sizeOf(appendOf(leader)) + entryBytes, ack: sizeOf(ackOf(leader)) };
+}
+
+const entryBytes = 150;
+
+/** By the wall clock, so that the tabs of a class agree on it in whichever process they are. */
+function dueLsn(): number {
+  return Math.floor(Date.now() / writeEveryMs) % 10_000_000;
+}
+
+function writeOf(leader: SiteId, epoch: number, lsn: number) {
+  const opOf = (n: number) => `${leader}.a:${n}` as OpId;
+  return {
+    ...{ op: opOf(lsn), key: "news", f: "put", arg: `news ${lsn}`, wallMs: lsn * writeEveryMs, epoch },
+    ...{ position: { epoch, lsn }, shadow: { [leader]: lsn }, over: opOf(lsn - 1), shows: opOf(lsn) },
+  };
+}
+
+/** Each of these sites has had four events for each write. */
+function stampOf(sites: readonly SiteId[], lsn: number) {
+  const vc = Object.fromEntries(sites.map((site) => [site, 4 * (lsn % 10_000)]));
+  return { vc, hlc: { l: Date.now(), c: 0 } };
+}
+
+const reign = { epoch: 1, generation: 0 };
+const position = { epoch: 1, lsn: 1000 };
+
+function appendOf(leader: SiteId): SiteMessage {
+  return { type: "append", ...reign, prev: position, prevBy: leader, entries: [], end: position };
+}
+
+function ackOf(leader: SiteId): SiteMessage {
+  const held = { received: position, receivedBy: leader, flushed: position, flushedBy: leader };
+  return { type: "ack", ...reign, ...held, appliedLsn: position.lsn };
+}
