@@ -1,15 +1,9 @@
 import type { Socket } from "socket.io-client";
-import type { SiteId } from "../protocol/ids";
-import {
-  planes,
-  type RelayClientEvents,
-  type RelayServerEvents,
-  type SocketAuth,
-} from "../protocol/lab/wire";
+import { planes, type RelayWireEvents, type SocketAuth } from "../protocol/lab/wire";
 import { limits } from "../protocol/limits";
 import type { Lane, Peer } from "./link";
 import { createManager, type Network } from "./manager";
-import { relayParser } from "./relay-parser";
+import { createBundler, relayParser } from "./relay-parser";
 import type { Timing } from "./timing";
 
 export type RelayEvents = {
@@ -46,7 +40,7 @@ export function relayOverSocket(
   return (events, timing) => {
     let cancelRetry: (() => void) | null = null;
     const manager = createManager(url, { lab: auth().code, network, parser: relayParser });
-    const socket: Socket<RelayServerEvents, RelayClientEvents> = manager.socket(planes.relay, {
+    const socket: Socket<RelayWireEvents> = manager.socket(planes.relay, {
       auth: (give: (proof: object) => void) => give(auth()),
     });
     /** Handed to the socket since it last had nothing to write. */
@@ -69,10 +63,10 @@ export function relayOverSocket(
       cancelRetry?.();
       cancelRetry = socket.active ? null : timing.after(refusedPauseMs, () => socket.connect());
     }
-    socket.on("frame", (site, incarnation, frame) => {
-      if (!isPeerName(site, incarnation)) return;
-      events.onFrame({ site, incarnation }, frame);
+    socket.on("frames", (frames) => {
+      for (const { site, incarnation, bytes } of frames) events.onFrame({ site, incarnation }, bytes);
     });
+    const bundler = createBundler((frames) => socket.emit("frames", frames), queueMicrotask);
     socket.connect();
     return {
       isReachable: () => socket.connected,
@@ -82,19 +76,16 @@ export function relayOverSocket(
         // Datagrams give way to streams.
         if (lane === "replication" && queuedBytes > limits.linkQueueBytes / 2) return false;
         queuedBytes += frame.length;
-        socket.emit("frame", to.site, to.incarnation, frame);
+        bundler.add({ site: to.site, incarnation: to.incarnation, bytes: frame });
         return true;
       },
       isIdle: () => queuedBytes === 0,
       close() {
+        bundler.flush();
         socket.off("disconnect");
         cancelRetry?.();
         socket.disconnect();
       },
     };
   };
-}
-
-function isPeerName(site: unknown, incarnation: unknown): site is SiteId {
-  return typeof site === "string" && typeof incarnation === "number";
 }

@@ -1,10 +1,8 @@
 import { receiveHlc, sendHlc, zeroHlc } from "../clock/hlc";
-import { mergeVectors, tickVector } from "../clock/vector";
 import { isCompletion } from "../history/outcomes";
 import { jsonBytes } from "../kernel/json";
 import type { Timing } from "../net/timing";
 import type { NodeId, SiteId } from "../protocol/ids";
-import { limits } from "../protocol/limits";
 import type { CausalStamp, SiteMessage } from "../protocol/site/message";
 import type { TraceBody, TraceEvent } from "../protocol/trace";
 import type { Vector } from "../protocol/vector";
@@ -23,16 +21,19 @@ export type Recorder = Pick<Shipping, "stored" | "flush" | "close"> & {
 
 type RecorderOptions = ShippingOptions & {
   readonly site: SiteId;
+  /** Its place in the pod. */
+  readonly index: number;
   /** Number of the first event: one more than what the server holds of this site. */
   readonly firstE: number;
   /** The observer's clock and its error bound, and the site's own (skewed) wall clock. */
   readonly time: () => { readonly atMs: number; readonly errMs: number; readonly wallMs: number };
-  /** Called for each event as it is recorded. */
+  /** Called for each event as it is recorded. Its `vc` is empty: only the server knows the names that a row stands for. */
   readonly onEvent: (event: TraceEvent) => void;
   /** An event was not recorded: too many link events, or nobody took the trace for too long. */
   readonly onSkipped: (name: "TRACE_RATE" | "TRACE_FULL") => void;
 };
 
+const inRow: Vector = {};
 const linkEventsPerSec = 40;
 const linkEventsBurst = 120;
 
@@ -41,12 +42,20 @@ const linkEventsBurst = 120;
  * event that finds the backlog full is counted, and a note tells how many there were.
  */
 export function createRecorder(options: RecorderOptions): Recorder {
-  const { site, timing, time } = options;
-  let vc: Vector = { [site]: options.firstE - 1 };
+  const { site, index, timing } = options;
+  let e = options.firstE - 1;
+  /** The vector clock (`protocol/clock-row.ts`). */
+  const row = [...new Array<number>(index).fill(0), e];
   let hlc = zeroHlc;
   let unrecorded = 0;
   const allowLinkEvent = createRate(timing);
   const shipping = createShipping(options);
+
+  /** To a hundredth of a ms. Further digits are noise, and noise is what a trace cannot be packed for. */
+  function time(): ReturnType<RecorderOptions["time"]> {
+    const { atMs, errMs, wallMs } = options.time();
+    return { atMs: rounded(atMs), errMs: rounded(errMs), wallMs: rounded(wallMs) };
+  }
 
   function record(body: TraceBody): void {
     if (shipping.isFull()) {
@@ -64,20 +73,21 @@ export function createRecorder(options: RecorderOptions): Recorder {
 
   function keep(body: TraceBody): void {
     const { atMs, errMs, wallMs } = time();
-    vc = tickVector(vc, site);
+    e += 1;
+    row[index] = e;
     hlc = sendHlc(hlc, wallMs);
     // A write's own `wallMs` takes the place of the observer's.
     const event: TraceEvent = {
       site,
-      e: vc[site] ?? 1,
-      vc,
+      e,
+      vc: inRow,
       atMs,
       errMs,
       wallMs,
       hlc: [hlc.l, hlc.c],
       ...body,
     };
-    shipping.add(event);
+    shipping.add(event, String(row));
     options.onEvent(event);
     if (isCompletion(event) && event.id.startsWith(`${site}.`)) shipping.hurry();
   }
@@ -93,11 +103,11 @@ export function createRecorder(options: RecorderOptions): Recorder {
     else options.onSkipped("TRACE_RATE");
   }
 
-  /** Nobody else may move this site's own counter, nor make the vector longer than a pod is large. */
+  /** Nobody else may move this site's own counter. */
   function witness(stamp: CausalStamp): void {
-    const merged = { ...mergeVectors(vc, stamp.vc), [site]: vc[site] ?? 0 };
-    if (Object.keys(merged).length > limits.sitesPerPod) return;
-    vc = merged;
+    stamp.row?.forEach((count, other) => {
+      if (other !== index) row[other] = Math.max(row[other] ?? 0, count);
+    });
     hlc = receiveHlc(hlc, stamp.hlc, time().wallMs);
   }
 
@@ -109,11 +119,15 @@ export function createRecorder(options: RecorderOptions): Recorder {
       linkEvent("recv", from, site, message.type, () => jsonBytes(message));
     },
     dropped: (from, to, why, size) => linkEvent("drop", from, to, why, () => size),
-    stamp: () => ({ vc, hlc }),
+    stamp: () => ({ vc: inRow, row: [...row], hlc }),
     stored: shipping.stored,
     flush: shipping.flush,
     close: shipping.close,
   };
+}
+
+function rounded(ms: number): number {
+  return Math.round(ms * 100) / 100;
 }
 
 /**

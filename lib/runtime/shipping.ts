@@ -6,7 +6,8 @@ import type { TraceEvent } from "../protocol/trace";
 /** Takes a site's trace to the server in batches: seldom, but at once where the class waits to see it. */
 export type Shipping = {
   readonly isFull: () => boolean;
-  readonly add: (event: TraceEvent) => void;
+  /** `row`: its vector clock (`protocol/clock-row.ts`). */
+  readonly add: (event: TraceEvent, row: string) => void;
   /** What was added last is not to wait for its turn. */
   readonly hurry: () => void;
   /** The server keeps everything up to number `upTo`. */
@@ -19,13 +20,15 @@ export type Shipping = {
 export type ShippingOptions = {
   readonly timing: Timing;
   /** Sends a batch that fits one frame; the answer comes by `stored`. Called again with the same events until then. */
-  readonly ship: (events: readonly TraceEvent[]) => void;
+  readonly ship: (events: readonly TraceEvent[], rows: readonly string[]) => void;
   /**
    * Names the present connection. Null while there is none, or where no batch is ever urgent. A batch in flight may
    * be lost with its connection.
    */
   readonly line: () => string | null;
 };
+
+type Recorded = { readonly event: TraceEvent; readonly row: string };
 
 const batchMax = 500;
 /**
@@ -49,7 +52,7 @@ const floodRests = 4;
 
 /** Starts with nothing to ship. Events come with numbers that have no gaps. */
 export function createShipping({ timing, ship: send, line }: ShippingOptions): Shipping {
-  let backlog: TraceEvent[] = [];
+  let backlog: Recorded[] = [];
   let shippedUpTo = 0;
   let shippedAt = 0;
   /**
@@ -58,7 +61,7 @@ export function createShipping({ timing, ship: send, line }: ShippingOptions): S
    * the gap as known.
    */
   let answeredOver = line();
-  /** The last batch had no room for all. In a class of forty, vectors make events so long that fifty fill one. */
+  /** The last batch had no room for all. In a class of forty, fifty writes fill one. */
   let wasFull = false;
   let isHurrying = false;
   let sinceTick = 0;
@@ -78,23 +81,26 @@ export function createShipping({ timing, ship: send, line }: ShippingOptions): S
 
   /** One batch at a time; one without an answer goes out again. */
   function ship(): void {
-    const first = backlog[0];
+    const first = backlog[0]?.event;
     if (first === undefined) return;
     if (shippedUpTo >= first.e && timing.now() - shippedAt < resendMs) return;
     shipFrom(first.e);
   }
 
   function shipFrom(e: number): void {
-    const first = backlog[0];
+    const first = backlog[0]?.event;
     const start = Math.max(0, e - (first?.e ?? e));
     const batch = firstBatch(backlog.slice(start, start + batchMax));
-    const last = batch.at(-1);
+    const last = batch.at(-1)?.event;
     if (last === undefined) return;
     // A batch that overtakes does not put off the next try of one without an answer.
     if (e === first?.e) shippedAt = timing.now();
     shippedUpTo = last.e;
     wasFull = start + batch.length < backlog.length;
-    send(batch);
+    send(
+      batch.map(({ event }) => event),
+      batch.map(({ row }) => row),
+    );
   }
 
   function hurry(): void {
@@ -102,7 +108,7 @@ export function createShipping({ timing, ship: send, line }: ShippingOptions): S
     isHurrying = true;
     timing.after(hurryMs, () => {
       isHurrying = false;
-      const isWaiting = shippedUpTo >= (backlog[0]?.e ?? 1);
+      const isWaiting = shippedUpTo >= (backlog[0]?.event.e ?? 1);
       if (!isWaiting) ship();
       else if (answeredOver === line()) shipFrom(shippedUpTo + 1);
     });
@@ -111,7 +117,7 @@ export function createShipping({ timing, ship: send, line }: ShippingOptions): S
   /** Numbers have no gaps, so the first number says where each event stands. */
   function stored(upTo: number): void {
     answeredOver = line();
-    const first = backlog[0];
+    const first = backlog[0]?.event;
     if (first === undefined || upTo < first.e) return;
     backlog = backlog.slice(upTo - first.e + 1);
     // A long backlog does not wait for the next tick; a trickle does, or every event would travel alone.
@@ -126,9 +132,9 @@ export function createShipping({ timing, ship: send, line }: ShippingOptions): S
 
   return {
     isFull,
-    add(event) {
+    add(event, row) {
       sinceTick += 1;
-      backlog.push(event);
+      backlog.push({ event, row });
     },
     hurry,
     stored,
@@ -138,17 +144,18 @@ export function createShipping({ timing, ship: send, line }: ShippingOptions): S
 }
 
 /** As many of the events as fit one batch. One too large for any is shipped as a note in its place. */
-function firstBatch(backlog: readonly TraceEvent[]): readonly TraceEvent[] {
-  const batch: TraceEvent[] = [];
+function firstBatch(backlog: readonly Recorded[]): readonly Recorded[] {
+  const batch: Recorded[] = [];
   let bytes = 2;
-  for (const event of backlog) {
-    const size = jsonBytes(event) + 1;
+  for (const recorded of backlog) {
+    const { event, row } = recorded;
+    const size = jsonBytes(event) + row.length + '"",,'.length;
     if (bytes + size > limits.traceBatchBytes) {
-      if (batch.length === 0) return [tooLarge(event, size)];
+      if (batch.length === 0) return [{ event: tooLarge(event, size), row }];
       break;
     }
     bytes += size;
-    batch.push(event);
+    batch.push(recorded);
   }
   return batch;
 }

@@ -121,13 +121,14 @@ export function createBotHost(options: BotHostOptions): BotHost {
   function createTrace(stored: number): Recorder {
     const made: Recorder = createRecorder({
       site: city,
+      index: options.index,
       firstE: stored + 1,
       timing: time,
       time: () => {
         const wallMs = time.wallMs();
         return { atMs: wallMs - options.openedAtMs, errMs: 1, wallMs };
       },
-      ship: (batch) => void (control.connected && control.emit("trace", pod, batch, made.stored)),
+      ship: (...batch) => void (control.connected && control.emit("trace", pod, ...batch, made.stored)),
       // No batch of a bot's trace is urgent: nobody looks for its votes on the wall.
       ...{ line: () => null, onEvent: () => {}, onSkipped: () => {} },
     });

@@ -91,6 +91,8 @@ export type Guard = {
   /** Hears that the connection is gone. */
   readonly closed: (handle: (reason: string) => void) => void;
   readonly drop: Drop;
+  /** Counts one more message, where one holds many. False, and counted as dropped, above the pace. */
+  readonly admits: () => boolean;
 };
 
 /** Bursts that may be dropped before a connection is one that floods. */
@@ -124,10 +126,15 @@ export function guardSocket(
     if (!patience.take()) options.onFlood();
   };
 
+  function admits(): boolean {
+    const isInPace = bucket.take();
+    if (!isInPace) drop("RATE");
+    return isInPace;
+  }
+
   socket.use(([event], next) => {
-    if (!known.has(String(event))) return drop("UNKNOWN_EVENT");
-    if (!bucket.take()) return drop("RATE");
-    next();
+    if (!known.has(String(event))) drop("UNKNOWN_EVENT");
+    else if (admits()) next();
   });
 
   /** Synchronous or not, what fails in here ends with this one message. */
@@ -142,6 +149,7 @@ export function guardSocket(
 
   return {
     drop,
+    admits,
     on(event, schema, handle) {
       known.add(event);
       socket.on(event, (...args: unknown[]) => {

@@ -1,9 +1,10 @@
 import type { Server, Socket } from "socket.io";
 import { z } from "zod";
 import { err, ok, type Result } from "../../lib/kernel/result";
+import { type Bundler, createBundler } from "../../lib/net/relay-parser";
 import { siteToCoordinatorSchema } from "../../lib/protocol/coordination/message";
 import { type LabCode, siteIdSchema } from "../../lib/protocol/ids";
-import { type ApiError, planes } from "../../lib/protocol/lab/wire";
+import { type ApiError, planes, type RelayedFrame } from "../../lib/protocol/lab/wire";
 import { apiError } from "../api-error";
 import type { Config } from "../config";
 import { visitorOf } from "../http/visitor";
@@ -203,23 +204,42 @@ function serveEdge(socket: PlaneSocket<"edge">, { pod, seat, guard }: SeatOnPlan
   guard.closed((reason) => pod.attendance.detach("edge", seat.site, socket.id, reason));
 }
 
-const frameMessage = z.compile(z.tuple([siteIdSchema, z.int(), z.instanceof(Uint8Array)]));
+const framesMessage = z.compile(
+  z.tuple([
+    z.array(z.object({ site: siteIdSchema, incarnation: z.int(), bytes: z.instanceof(Uint8Array) })).min(1),
+  ]),
+);
 
-/** Opaque frames to another seat of the same pod; who sent one is what this socket has proved. */
+/** What is on its way out of each relay socket. */
+const outgoing = new WeakMap<PlaneSocket<"relay">, Bundler>();
+
+/** Opaque frames to other seats of the same pod; who sent one is what this socket has proved. */
 function serveRelay(socket: PlaneSocket<"relay">, { pod, seat, guard }: SeatOnPlane, metrics: Metrics): void {
   const { site, incarnation } = seat;
+  // The busier the server, the more has come in one turn of its loop, and the fewer messages carry it on.
+  outgoing.set(
+    socket,
+    createBundler((frames) => socket.emit("frames", frames), setImmediate),
+  );
   pod.attendance.attach("relay", seat, socket);
   guard.closed((reason) => pod.attendance.detach("relay", site, socket.id, reason));
-  guard.on("frame", frameMessage, ([to, toIncarnation, bytes]) => {
+
+  function pass({ site: to, incarnation: toIncarnation, bytes }: RelayedFrame): void {
     const open = () => {
       const peer = pod.connections.at(to);
-      return peer?.incarnation === toIncarnation ? (peer.sockets.relay ?? null) : null;
+      const relay = peer?.incarnation === toIncarnation ? peer.sockets.relay : undefined;
+      return relay === undefined ? undefined : outgoing.get(relay);
     };
-    if (to === site || open() === null) return guard.drop("WRONG_PEER");
-    const dropped = pod.relay.forward(site, to, bytes.byteLength, () => {
+    const deliver = () => {
       metrics.count("faultline_relay_frames_total");
-      open()?.emit("frame", site, incarnation, bytes);
-    });
+      open()?.add({ site, incarnation, bytes });
+    };
+    const isThere = to !== site && open() !== undefined;
+    const dropped = isThere ? pod.relay.forward(site, to, bytes.byteLength, deliver) : "WRONG_PEER";
     if (dropped !== null) guard.drop(dropped);
+  }
+
+  guard.on("frames", framesMessage, ([frames]) => {
+    for (const [n, frame] of frames.entries()) if (n === 0 || guard.admits()) pass(frame);
   });
 }

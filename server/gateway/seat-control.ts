@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { err, type Result } from "../../lib/kernel/result";
+import { rowTextSchema } from "../../lib/protocol/clock-row";
 import { linkCondition } from "../../lib/protocol/faults";
 import { opIdSchema, podIdSchema, sessionIdSchema } from "../../lib/protocol/ids";
 import { triedSchema } from "../../lib/protocol/lab/lesson";
@@ -25,9 +26,9 @@ const reportMessage = z.compile(z.tuple([seatReportSchema]));
 const signalMessage = z.tuple([signalToSchema]);
 const traceMessage = z.compile(
   z.union([
-    z.tuple([podIdSchema, traceBatchSchema]),
+    z.tuple([podIdSchema, traceBatchSchema, z.array(rowTextSchema).optional()]),
     // Tabs of the first version had one pod for ever, and do not name it.
-    z.tuple([traceBatchSchema]).transform(([events]) => [null, events] as const),
+    z.tuple([traceBatchSchema]).transform(([events]) => [null, events, undefined] as const),
   ]),
 );
 /** A trace event may not claim to be further than this outside of the pod's time: clocks are estimated. */
@@ -79,7 +80,7 @@ function serveSeat(
     peer.sockets.control?.emit("signal", { from: site, fromIncarnation: from.incarnation, signal });
   });
   const traced = createTokenBucket({ ...tracePace, now: () => performance.now() });
-  guard.on("trace", traceMessage, ([id, events], stored) => {
+  guard.on("trace", traceMessage, ([id, events, rows], stored) => {
     const pod = own();
     // These events are of a pod that is closed: its figures are final.
     if (pod === null || (id !== null && pod.id !== id)) return;
@@ -87,7 +88,7 @@ function serveSeat(
     const latest = pod.trace.nowMs() + clockErrorMs;
     if (events.some((event) => event.site !== site)) return guard.drop("TRACE_SITE");
     if (events.some(({ atMs }) => atMs < -clockErrorMs || atMs > latest)) return guard.drop("TRACE_TIME");
-    return pod.trace.accept(site, events).then((upTo) => {
+    return pod.trace.accept(site, events, rows).then((upTo) => {
       if (upTo === null) guard.drop("TRACE_NUMBER");
       else stored(upTo);
     });

@@ -356,7 +356,7 @@ async function sendTrace(response: ServerResponse, store: LabStore, lab: Lab, po
   });
   const lines = async function* () {
     yield `${JSON.stringify(traceHeader(lab, pod))}\n`;
-    yield* traceLines(store, lab.code, pod);
+    yield* traceLines(store, lab.code, pod, podOf(lab.state(), pod).sites);
   };
   await pipeline(lines, response).catch((error: unknown) => {
     // The client has closed the connection.

@@ -6,7 +6,7 @@ import {
   type EdgeServerEvents,
   type LabServerEvents,
   type planes,
-  type RelayServerEvents,
+  type RelayWireEvents,
   type SiteInspection,
   siteInspectionSchema,
 } from "../../lib/protocol/lab/wire";
@@ -19,7 +19,7 @@ type PlaneSockets = {
   readonly control: Socket<Untyped, LabServerEvents>;
   readonly coordination: Socket<Untyped, CoordinationServerEvents>;
   readonly edge: Socket<Untyped, EdgeServerEvents>;
-  readonly relay: Socket<Untyped, RelayServerEvents>;
+  readonly relay: Socket<Untyped, RelayWireEvents>;
 };
 export type PlaneSocket<P extends Plane> = PlaneSockets[P];
 

@@ -175,7 +175,8 @@ async function recallTrace(
   add: (event: TraceEvent) => void,
   isOver: () => boolean,
 ): Promise<void> {
-  for await (const lines of traceLines(store, lab, pod)) {
+  // No figure needs the vector clocks either.
+  for await (const lines of traceLines(store, lab, pod, [])) {
     if (isOver()) return;
     for (const line of lines.split("\n")) {
       if (line === "" || messages.test(line)) continue;

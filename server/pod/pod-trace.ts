@@ -2,7 +2,14 @@ import type { LabCode, PodId, SiteId } from "../../lib/protocol/ids";
 import { limits } from "../../lib/protocol/limits";
 import type { Counted, TraceBody, TraceEvent } from "../../lib/protocol/trace";
 import type { ServerClock } from "../clock";
-import { chunkOf, countEvents, type LabStore, type TraceChunk, type TraceSummary } from "../store/lab-store";
+import {
+  chunkOf,
+  countEvents,
+  type LabStore,
+  type RowOf,
+  type TraceChunk,
+  type TraceSummary,
+} from "../store/lab-store";
 import { createTestimony, type TestimonyOptions } from "./testimony";
 
 /** The evidence of one pod: what its seats report of themselves, and what the server saw. */
@@ -13,9 +20,14 @@ export type PodTrace = {
    * Stores a seat's batch and resolves to the highest event number (`e`) that is stored of this site: the seat may
    * forget everything up to there. Events that are stored already are skipped. An empty batch asks for the highest
    * number received. Null refuses numbers that jump ahead by more than a seat can have waiting: once they were
-   * stored, the honest numbers of whoever runs this site next would be skipped as known.
+   * stored, the honest numbers of whoever runs this site next would be skipped as known. `rows`: the vector
+   * clocks of the events, where they do not bring their own.
    */
-  readonly accept: (site: SiteId, events: readonly TraceEvent[]) => Promise<number | null>;
+  readonly accept: (
+    site: SiteId,
+    events: readonly TraceEvent[],
+    rows?: readonly string[],
+  ) => Promise<number | null>;
   /** Ms since the pod began. */
   readonly nowMs: () => number;
   /** Writes what waits. */
@@ -75,9 +87,9 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
   // After a start all pods begin at once: each writes at a moment of its own, or together they hold up every heartbeat.
   let flushing = setTimeout(flushAgain, flushEveryMs * Math.random());
 
-  function add(events: readonly TraceEvent[]): void {
+  function add(events: readonly TraceEvent[], rowOf?: RowOf): void {
     if (events.length === 0) return;
-    const chunk = chunkOf(events);
+    const chunk = chunkOf(events, rowOf);
     lastE.set(chunk.site, chunk.lastE);
     waiting.push(chunk);
     eventsWaiting += chunk.events;
@@ -152,12 +164,13 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
   return {
     record,
     // Not async: that would hold the events until they are stored, and let them outlive a dozen collections of garbage.
-    accept(site, events) {
+    accept(site, events, rows = []) {
       const last = lastE.get(site) ?? 0;
       if (events.some(({ e }) => e > last + numbersAheadMost)) return Promise.resolve(null);
       if (eventsWaiting < waitingMost && follows(site, events, last)) {
         heard.add(site);
-        add(testimony.hear(site, firstOfEach(events, last)));
+        const firstE = events[0]?.e ?? 0;
+        add(testimony.hear(site, firstOfEach(events, last)), (e) => rows[e - firstE]);
       }
       // An empty batch asks for the last number received, stored or not: the seat's next event gets the one after it.
       if (events.length === 0) return Promise.resolve(last);

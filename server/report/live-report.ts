@@ -42,8 +42,9 @@ async function makeReport(store: LabStore, lab: Lab, pod: Pod, more: object): Pr
 
   /** The trace goes there as it was stored: to read it here would hold up every heartbeat. */
   async function tellAll(): Promise<void> {
-    const sites = await inspectSites(pod, podOf(lab.state(), pod.id).sites);
-    for await (const lines of traceLines(store, lab.code, pod.id)) worker.postMessage(lines);
+    const members = podOf(lab.state(), pod.id).sites;
+    const sites = await inspectSites(pod, members);
+    for await (const lines of traceLines(store, lab.code, pod.id, members)) worker.postMessage(lines);
     worker.postMessage(knownOf(lab, pod, sites, more));
   }
 }

@@ -1,6 +1,7 @@
 import { promisify } from "node:util";
 import { deflateRaw, inflateRaw } from "node:zlib";
-import type { LabCode, PodId } from "../../lib/protocol/ids";
+import { vectorJsonOf } from "../../lib/protocol/clock-row";
+import type { LabCode, PodId, SiteId } from "../../lib/protocol/ids";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import type { LabEvent } from "../lab/events";
 
@@ -40,7 +41,7 @@ export type LabStore = {
   readonly close: () => Promise<void>;
 };
 
-/** Some events as JSON, one a line, each line ended. */
+/** The lines of some chunks. */
 type TracePage = { readonly row: number; readonly lines: string };
 
 export type TraceSummary = {
@@ -48,17 +49,27 @@ export type TraceSummary = {
   readonly lastE: Readonly<Record<string, number>>;
 };
 
-/** The lines of a pod's trace, a batch at a time, so that nobody needs to hold all of it. */
+/** A pod's trace as JSON lines, a batch at a time, so that nobody needs to hold all of it. `sites` are the pod's. */
 export async function* traceLines(
   store: Pick<LabStore, "readTrace">,
   lab: LabCode,
   pod: PodId,
+  sites: readonly SiteId[],
 ): AsyncGenerator<string> {
   let page = await store.readTrace(lab, pod, 0);
   while (page !== null) {
-    yield page.lines;
+    yield page.lines
+      .split("\n")
+      .map((line) => withVector(line, sites))
+      .join("\n");
     page = await store.readTrace(lab, pod, page.row);
   }
+}
+
+/** JSON has no tab, and nothing stands before `vc` that anybody could have chosen. */
+function withVector(line: string, sites: readonly SiteId[]): string {
+  const [json = "", row] = line.split("\t");
+  return row === undefined ? json : json.replace('"vc":{}', `"vc":${vectorJsonOf(row, sites)}`);
 }
 
 const deflate = promisify(deflateRaw);
@@ -73,15 +84,22 @@ export type TraceChunk = {
   /** The highest number among them. */
   readonly lastE: number;
   readonly events: number;
-  /** An event as JSON on each, every line ended. */
+  /** An event as JSON on each, every line ended. Where its `vc` is empty, a tab and its row follow. */
   readonly lines: string;
 };
 
+/** The vector clock of the event with this number, as the text of a row. */
+export type RowOf = (e: number) => string | undefined;
+
 /** Of events of one site, at least one, their numbers rising. */
-export function chunkOf(events: readonly TraceEvent[]): TraceChunk {
+export function chunkOf(events: readonly TraceEvent[], rowOf?: RowOf): TraceChunk {
   const { site, e: lastE } = events.at(-1) as TraceEvent;
+  const lineOf = (event: TraceEvent) => {
+    const row = rowOf?.(event.e);
+    return row === undefined ? JSON.stringify(event) : `${JSON.stringify(event)}\t${row}`;
+  };
   // `join` makes one flat string. Adding up would leave a tree of small ones in memory.
-  const lines = [...events.map((event) => JSON.stringify(event)), ""].join("\n");
+  const lines = [...events.map(lineOf), ""].join("\n");
   return { site, lastE, events: events.length, lines };
 }
 

@@ -18,7 +18,7 @@ const spanMs = 10_000;
 const patienceMs = 30_000;
 
 /** What the observer's stamp adds to a message once every site is in it. */
-const stampBytes = JSON.stringify(Object.fromEntries(seats.map((site) => [site, 10_000]))).length + 60;
+const stampBytes = JSON.stringify(seats.map(() => 10_000)).length + 60;
 
 const nothingYet = () => ({ bytes: 0, dropped: 0, seenAfterMs: [] as number[] });
 

@@ -26,7 +26,7 @@ function note(site: string, e: number): TraceEvent {
 
 async function eventsOf(store: LabStore): Promise<TraceEvent[]> {
   const events: TraceEvent[] = [];
-  for await (const lines of traceLines(store, lab, pod))
+  for await (const lines of traceLines(store, lab, pod, []))
     events.push(
       ...lines
         .trimEnd()

@@ -2,6 +2,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { Server } from "socket.io";
 import { relayParser } from "@/lib/net/relay-parser";
+import type { RelayedFrame } from "@/lib/protocol/lab/wire";
 import { socketPath } from "@/lib/protocol/lab/wire";
 
 export type RelayServer = {
@@ -36,8 +37,9 @@ export async function startRelayServer(
   io.of("/relay").on("connection", (socket) => {
     const { seatId: site, incarnation } = socket.handshake.auth;
     void socket.join(room(site, incarnation));
-    socket.on("frame", (to: unknown, toIncarnation: unknown, frame: unknown) => {
-      io.of("/relay").to(room(to, toIncarnation)).emit("frame", site, incarnation, frame);
+    socket.on("frames", (frames: readonly RelayedFrame[]) => {
+      for (const { bytes, ...to } of frames)
+        io.of("/relay").to(room(to.site, to.incarnation)).emit("frames", [{ site, incarnation, bytes }]);
     });
   });
   await new Promise<void>((resolve) => http.listen(0, "127.0.0.1", resolve));

@@ -48,7 +48,15 @@ test("a batch that is lost on the way is not overtaken for ever: every vote coun
   const numbered = ((await trace.accept(mumbai, [])) ?? 0) + 1;
   const shipped: number[][] = [];
   const recorder = createRecorder({
-    ...{ site: mumbai, firstE: numbered, timing, line: () => "one", onEvent: () => {}, onSkipped: () => {} },
+    ...{
+      site: mumbai,
+      index: 0,
+      firstE: numbered,
+      timing,
+      line: () => "one",
+      onEvent: () => {},
+      onSkipped: () => {},
+    },
     time: () => ({ atMs: timing.now(), errMs: 0, wallMs: timing.now() }),
     ship(batch) {
       shipped.push(batch.map(({ e }) => e));

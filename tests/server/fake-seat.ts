@@ -1,7 +1,7 @@
 import type { Socket } from "socket.io-client";
 import type { CoordinatorToSite, Heartbeat } from "../../lib/protocol/coordination/message";
 import type { FaultState } from "../../lib/protocol/faults";
-import type { ClaimReply, Operate, SignalFrom } from "../../lib/protocol/lab/wire";
+import type { ClaimReply, Operate, RelayedFrame, SignalFrom } from "../../lib/protocol/lab/wire";
 import { origin } from "../../lib/protocol/position";
 import type { View } from "../../lib/protocol/view";
 import { type At, claimSeat, connect } from "./harness";
@@ -142,8 +142,8 @@ function hear(socket: Socket, heard: FakeSeat["heard"]): void {
     heard.orders.push(order);
     done({ ok: true, value: null });
   });
-  socket.on("frame", (from: string, _incarnation: number, frame: Uint8Array) =>
-    heard.frames.push({ from, bytes: frame.byteLength }),
+  socket.on("frames", (frames: readonly RelayedFrame[]) =>
+    heard.frames.push(...frames.map(({ site, bytes }) => ({ from: site, bytes: bytes.byteLength }))),
   );
   socket.on("message", (message: CoordinatorToSite) => {
     if (message.type === "view") heard.view = message.view;

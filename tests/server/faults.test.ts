@@ -36,7 +36,9 @@ function dropped(plane: string, error: string): number {
 }
 
 function sendFrame(from: FakeSeat, to: FakeSeat, bytes = 100): void {
-  from.relay.emit("frame", to.claim.site, to.claim.incarnation, new Uint8Array(bytes));
+  from.relay.emit("frames", [
+    { site: to.claim.site, incarnation: to.claim.incarnation, bytes: new Uint8Array(bytes) },
+  ]);
 }
 
 function offer(from: FakeSeat, to: FakeSeat): void {
@@ -183,4 +185,13 @@ test("one word heals every pod of a class, pauses and clocks too", async () => {
   for (const { heard } of seats) expect(heard.faults?.sites).toEqual([]);
   console.socket.close();
   for (const seat of seats) seat.close();
+});
+
+test("frames that travel together count one by one against a seat's pace", async () => {
+  const { code } = await createLab(server);
+  const [from, to] = [await join(server, code), await join(server, code)];
+  const frame = { site: to.claim.site, incarnation: to.claim.incarnation, bytes: new Uint8Array(1) };
+  for (let n = 0; n < 5; n += 1) from.relay.emit("frames", new Array(3000).fill(frame));
+  await until("five messages are too many", () => dropped("relay", "RATE") > 0);
+  for (const seat of [from, to]) seat.close();
 });

@@ -56,8 +56,11 @@ test("malformed and unknown messages are counted by name on every plane, and the
   );
   await isDropped("coordination", "UNKNOWN_EVENT", () => student.coordination.emit("picture", {}));
   await isDropped("edge", "UNKNOWN_EVENT", () => student.edge.emit("request", {}));
-  await isDropped("relay", "MALFORMED", () => student.relay.emit("frame", "frankfurt", 1, "text"));
+  await isDropped("relay", "MALFORMED", () => student.relay.emit("frames", "text"));
   await isDropped("relay", "MALFORMED", () => student.relay.io.engine.write(new Uint8Array([200, 1])));
+  await isDropped("control", "MALFORMED", () =>
+    student.control.emit("trace", "pod-1", [note("mumbai", 1)], ['1}\n{"site":"frankfurt"'], () => {}),
+  );
   await isDropped("any", "MALFORMED", () =>
     student.control.io.engine.write(`51-${planes.control},["report",{"_placeholder":true,"num":0}]`),
   );
@@ -70,9 +73,13 @@ test("a message over 64 KB is dropped unread and counted; the next one on the sa
   const huge = "x".repeat(limits.frameBytesMax + 1);
   await isDropped("any", "OVERSIZE", () => student.control.emit("report", huge));
   await isDropped("any", "OVERSIZE", () =>
-    student.relay.emit("frame", "frankfurt", 1, new Uint8Array(limits.frameBytesMax + 1)),
+    student.relay.emit("frames", [
+      { site: "frankfurt", incarnation: 1, bytes: new Uint8Array(limits.frameBytesMax + 1) },
+    ]),
   );
-  student.relay.emit("frame", "frankfurt", victim.claim.incarnation, new Uint8Array(10));
+  student.relay.emit("frames", [
+    { site: "frankfurt", incarnation: victim.claim.incarnation, bytes: new Uint8Array(10) },
+  ]);
   await until("a small one arrives", () => victim.heard.frames.length === 1);
   const reading = await new Promise<number>((resolve) => student.control.emit("clock", resolve));
   expect(reading).toBeGreaterThan(0);
@@ -127,7 +134,9 @@ test("signals and frames reach only a present incarnation of the same pod", asyn
   await isDropped("control", "WRONG_PEER", () => student.control.emit("signal", to("virginia", 1)));
   await isDropped("control", "WRONG_PEER", () => student.control.emit("signal", to("frankfurt", 9)));
   await isDropped("control", "WRONG_PEER", () => student.control.emit("signal", to("mumbai", 1)));
-  await isDropped("relay", "WRONG_PEER", () => student.relay.emit("frame", "virginia", 1, new Uint8Array(3)));
+  await isDropped("relay", "WRONG_PEER", () =>
+    student.relay.emit("frames", [{ site: "virginia", incarnation: 1, bytes: new Uint8Array(3) }]),
+  );
   expect(foreigner.heard.signals).toEqual([]);
   expect(foreigner.heard.frames).toEqual([]);
   foreigner.close();
@@ -220,7 +229,7 @@ test("deeply nested data is dropped before anything walks it, on every plane and
   const traced = poison.replace("}]", `,"fields":${nested}}]`);
   await isDropped("any", "TOO_DEEP", () => raw("control", "trace", traced));
   await isDropped("any", "TOO_DEEP", () => raw("coordination", "message", nested));
-  await isDropped("any", "TOO_DEEP", () => raw("relay", "frame", nested));
+  await isDropped("any", "TOO_DEEP", () => raw("relay", "frames", nested));
   await isDropped("any", "TOO_DEEP", () => raw("edge", "request", nested));
   expect((await post(`${server.origin}/api/labs`, `{"title":${nested}}`)).status).toBe(400);
   // Who comes back is told the pod's story so far, which the poison would have been part of.

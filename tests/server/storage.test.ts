@@ -71,7 +71,7 @@ test("a trace of 200,000 events costs as much a write as an empty one, little ro
   expect(median(full)).toBeLessThan(3 * median(fresh) + 2);
   let events = 0;
   const turnsOfReading = await turnsDuring(async () => {
-    for await (const lines of traceLines(store, lab, pod)) events += lines.split("\n").length - 1;
+    for await (const lines of traceLines(store, lab, pod, [])) events += lines.split("\n").length - 1;
   });
   expect(events).toBe(200_000);
   expect(turnsOfReading).toBeGreaterThan(1_000);

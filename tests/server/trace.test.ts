@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { covers } from "../../lib/clock/vector";
 import { createPodWatch } from "../../lib/history/pod-watch";
 import type { OpId, PodId } from "../../lib/protocol/ids";
 import { reportSchema } from "../../lib/protocol/report";
@@ -109,7 +110,7 @@ test("a trace is bounded: the oldest events go, and a note in it says so", async
   }
   await trace.close();
   const kept: TraceEvent[] = [];
-  for await (const lines of traceLines(store, options.lab, options.pod))
+  for await (const lines of traceLines(store, options.lab, options.pod, []))
     kept.push(
       ...lines
         .trimEnd()
@@ -237,4 +238,42 @@ test("the report judges the trace so far and what the sites hold now", async () 
   expect(metrics.lostWrites).toBe(0);
   await server.close();
   expect(server.errors).toEqual([]);
+});
+
+test("vector clocks travel as rows and come back with their names: what was received was sent before", async () => {
+  const server = await startServer();
+  const lab = await createLab(server, { sites: 3, preset: "yjs" });
+  await command(server, lab, { do: "addBots", count: 3 });
+  const events = await until("each has heard of both others", async () => {
+    const all = (await fetchTrace(server, lab)).lines.slice(1).map((line) => traceEventSchema.parse(line));
+    return (
+      new Set(all.filter(({ vc }) => Object.keys(vc).length === 3).map(({ site }) => site)).size === 3 && all
+    );
+  });
+  for (const { site, e, vc } of events) expect(vc[site]).toBe(e);
+  const pairs = events.flatMap((got) => {
+    if (got.kind !== "recv") return [];
+    const sent = events.find(({ site, e }) => site === got.from && e === got.vc[site]);
+    return sent === undefined ? [] : [{ sent, got }];
+  });
+  expect(pairs.length).toBeGreaterThan(0);
+  for (const { sent, got } of pairs) expect([sent.kind, covers(got.vc, sent.vc)]).toEqual(["send", true]);
+  await server.close();
+});
+
+test("each event keeps its own row where others of its batch are known already, and no text is taken for a clock", async () => {
+  const server = await startServer();
+  const lab = await createLab(server);
+  const seat = await join(server, lab.code);
+  const text = '"vc":{}\t9,9,9';
+  const told = [1, 2].map((e) => ({ ...note("mumbai", e), vc: {}, text }));
+  await seat.control.emitWithAck("trace", "pod-1", told.slice(0, 1), ["1"]);
+  await seat.control.emitWithAck("trace", "pod-1", told, ["1", "2,0,5,77"]);
+  const { lines } = await fetchTrace(server, lab);
+  expect(lines.filter(({ site }) => site === "mumbai")).toEqual([
+    { ...told[0], vc: { mumbai: 1 } },
+    { ...told[1], vc: { mumbai: 2, virginia: 5 } },
+  ]);
+  seat.close();
+  await server.close();
 });

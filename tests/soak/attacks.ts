@@ -16,7 +16,7 @@ const messages: Readonly<Record<keyof typeof planes, readonly string[]>> = {
     '["message",{"type":"release","incarnation":1,"epoch":1,"position":{"epoch":1,"lsn":1}}]',
   ],
   edge: ['["request",{"opId":"a:1"}]'],
-  relay: ['["frame","frankfurt",1,"text"]', '["frame","mumbai",-1,null]'],
+  relay: ['["frames",[{"site":"frankfurt","incarnation":1,"bytes":"text"}]]', '["frames",null]'],
 };
 
 const pieces = [

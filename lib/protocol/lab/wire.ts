@@ -195,8 +195,13 @@ export type LabClientEvents = {
   clock: (answer: (wallMs: number) => void) => void;
   signal: (signal: SignalTo) => void;
   report: (report: SeatReport) => void;
-  /** Events of this site in that pod; a pod that is over takes none. */
-  trace: (pod: PodId, events: readonly TraceEvent[], stored: (upTo: number) => void) => void;
+  /** Events of this site in that pod, and the vector clock of each as a row; a pod that is over takes none. */
+  trace: (
+    pod: PodId,
+    events: readonly TraceEvent[],
+    rows: readonly string[],
+    stored: (upTo: number) => void,
+  ) => void;
   /** A fresh incarnation for a restart of the site in the same tab. */
   incarnate: (answer: (incarnation: number) => void) => void;
   /** The seat lets its own site back in, which gives up the writes it holds alone; `refused` says why it may not. */
@@ -244,10 +249,14 @@ export type EdgeServerEvents = {
   request: (request: EdgeRequest, answer: (outcome: Outcome) => void) => void;
 };
 
-/** Relay: opaque link frames between two seats of one pod; the server applies cuts and limits. */
-export type RelayServerEvents = {
-  frame: (from: SiteId, fromIncarnation: number, frame: Uint8Array) => void;
+/** An opaque link frame and the seat at its other end: to the server whom it is for, from the server who sent it. */
+export type RelayedFrame = {
+  readonly site: SiteId;
+  readonly incarnation: number;
+  readonly bytes: Uint8Array;
 };
-export type RelayClientEvents = { frame: (to: SiteId, toIncarnation: number, frame: Uint8Array) => void };
+
+/** Relay, both ways: frames between the seats of one pod; the server applies cuts and limits. */
+export type RelayWireEvents = { frames: (frames: readonly RelayedFrame[]) => void };
 
 export const traceBatchSchema = z.array(traceEventSchema).check(z.maxLength(500));

@@ -1,4 +1,5 @@
 import * as z from "zod/mini";
+import { clockRowSchema } from "../clock-row";
 import { opIdSchema, sessionIdSchema, siteIdSchema } from "../ids";
 import { limits } from "../limits";
 import { operationSchema, outcomeSchema } from "../operation";
@@ -179,6 +180,8 @@ export type SiteMessageOf<Type extends SiteMessage["type"]> = Extract<SiteMessag
  */
 const causalStampSchema = z.object({
   vc: vectorSchema.check(z.refine((vc) => Object.keys(vc).length <= limits.sitesPerPod, "one entry a site")),
+  /** Between tabs this stands in place of `vc`, which is empty. Those of the first version know only `vc`. */
+  row: z.optional(clockRowSchema),
   hlc: hlcSchema,
 });
 export type CausalStamp = z.infer<typeof causalStampSchema>;

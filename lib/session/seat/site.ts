@@ -155,13 +155,14 @@ function startRecorder({ claim, news, connection }: SeatSiteOptions, firstE: num
   const { clock, timing } = connection;
   const recorder = createRecorder({
     site: claim.site,
+    index: claim.index,
     firstE,
     timing,
     time: () => {
       const { wallMs, errMs } = clock.observed();
       return { atMs: wallMs - claim.openedAtMs, errMs, wallMs: clock.now().wall };
     },
-    ship: (batch) => connection.trace(claim.pod, batch, recorder.stored),
+    ship: (batch, rows) => connection.trace(claim.pod, batch, rows, recorder.stored),
     line: connection.line,
     onEvent: news.tell,
     onSkipped: news.count,

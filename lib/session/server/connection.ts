@@ -84,7 +84,7 @@ export type Connection = {
   readonly report: (report: SeatReport) => void;
   /** Names this connection among those of the page; null while there is none. */
   readonly line: () => string | null;
-  readonly trace: (pod: PodId, events: readonly TraceEvent[], stored: (upTo: number) => void) => void;
+  readonly trace: LabClientEvents["trace"];
   /** Number of the last trace event of this site that the server holds; null where it did not answer in time. */
   readonly askStored: (pod: PodId) => Promise<number | null>;
   readonly incarnate: () => Promise<number | null>;
@@ -184,8 +184,8 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     signal: (signal) => void (control.connected && control.emit("signal", signal)),
     report: (report) => void (control.connected && control.emit("report", report)),
     line: () => control.id ?? null,
-    trace: (pod, batch, stored) => void (control.connected && control.emit("trace", pod, batch, stored)),
-    askStored: (pod) => ask(z.int().check(z.gte(0)), (answer) => control.emit("trace", pod, [], answer)),
+    trace: (...batch) => void (control.connected && control.emit("trace", ...batch)),
+    askStored: (pod) => ask(z.int().check(z.gte(0)), (answer) => control.emit("trace", pod, [], [], answer)),
     incarnate: () => ask(z.int().check(z.gte(1)), (answer) => control.emit("incarnate", answer)),
     rejoin: () => ask(rejoinSchema, (answer) => control.emit("rejoin", answer)),
     tellDiskLost: () => ask(z.literal(true), (answer) => control.emit("disk-lost", () => answer(true))),

@@ -3,7 +3,7 @@ import type { AddressInfo } from "node:net";
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { Server, type Socket } from "socket.io";
 import { relayParser } from "../../../lib/net/relay-parser";
-import { planes, socketPath } from "../../../lib/protocol/lab/wire";
+import { planes, type RelayedFrame, socketPath } from "../../../lib/protocol/lab/wire";
 
 // What Socket.IO alone can do: it takes the messages that the lab's server takes, answers them as briefly, passes frames
 // on, sends each lab as much news as that did (so many a second, of so many bytes), and thinks nothing. Its own process, so that its
@@ -40,7 +40,7 @@ control.on("connection", (socket: Socket) => {
   labs.add(code);
   void socket.join(code);
   socket.on("report", () => undefined);
-  socket.on("trace", (_pod, events, answer) => answer(events.at(-1)?.e ?? 0));
+  socket.on("trace", (_pod, events, _rows, answer) => answer(events.at(-1)?.e ?? 0));
 });
 io.of(planes.edge);
 io.of(planes.relay).on("connection", (socket) => {
@@ -50,9 +50,10 @@ io.of(planes.relay).on("connection", (socket) => {
     leaders.set(code, site);
     coordination.to(code).emit("message", viewOf(code));
   }
-  socket.on("frame", (to, incarnation, frame) =>
-    io.of(planes.relay).to(`${code} ${to}`).emit("frame", site, incarnation, frame),
-  );
+  socket.on("frames", (frames: readonly RelayedFrame[]) => {
+    for (const { site: to, incarnation, bytes } of frames)
+      io.of(planes.relay).to(`${code} ${to}`).emit("frames", [{ site, incarnation, bytes }]);
+  });
 });
 if (newsPerSec > 0) {
   const picture = "x".repeat(newsBytes);

@@ -1,10 +1,10 @@
 import type { Timing } from "../../../lib/net/timing";
 import type { OpId, SiteId } from "../../../lib/protocol/ids";
 import type { SiteMessage } from "../../../lib/protocol/site/message";
-import type { TraceEvent } from "../../../lib/protocol/trace";
 import type { View } from "../../../lib/protocol/view";
 import { byteCodec } from "../../../lib/runtime/codec";
 import { createRecorder, type Recorder } from "../../../lib/runtime/recorder";
+import type { ShippingOptions } from "../../../lib/runtime/shipping";
 
 /** The leader of each class writes this often, and everybody copies it. */
 export const writeEveryMs = 500;
@@ -23,16 +23,16 @@ const timing: Timing = {
   },
 };
 
-/** The recorder is that of every tab, so the trace has its true size: most of an event is its vector clock. */
+/** The recorder is that of every tab, so the trace has its true size. */
 export function createCopying(
   site: SiteId,
   pod: readonly SiteId[],
-  { firstE, ship }: { readonly firstE: number; readonly ship: (events: readonly TraceEvent[]) => void },
+  { firstE, ship }: { readonly firstE: number } & Pick<ShippingOptions, "ship">,
 ): Copying {
   const openedAt = performance.now();
   const time = () => ({ atMs: performance.now() - openedAt, errMs: 1, wallMs: Date.now() + Math.random() });
   const recorder = createRecorder({
-    ...{ site, firstE, timing, time, ship },
+    ...{ site, index: pod.indexOf(site), firstE, timing, time, ship },
     ...{ line: () => null, onEvent() {}, onSkipped() {} },
   });
   const others = pod.filter((other) => other !== site);
@@ -46,7 +46,7 @@ export function createCopying(
     recorder.record({ kind: "persist", position: write.position, records: 1 });
     recorder.record({ kind: "ok", ...call, value: null, version: write.op, servedBy: site, epoch });
     for (const to of others) recorder.sent(to, appendOf(site));
-    for (const from of others) recorder.received(from, ackOf(site), stampOf([from], lsn));
+    for (const from of others) recorder.received(from, ackOf(site), stampOf(pod, lsn));
   }
 
   /** Where nobody leads, the messages are those by which sites compare notes. */
@@ -100,8 +100,7 @@ function writeOf(leader: SiteId, epoch: number, lsn: number) {
 
 /** Each of these sites has had four events for each write. */
 function stampOf(sites: readonly SiteId[], lsn: number) {
-  const vc = Object.fromEntries(sites.map((site) => [site, 4 * (lsn % 10_000)]));
-  return { vc, hlc: { l: Date.now(), c: 0 } };
+  return { vc: {}, row: sites.map(() => 4 * (lsn % 10_000)), hlc: { l: Date.now(), c: 0 } };
 }
 
 const reign = { epoch: 1, generation: 0 };

@@ -1,10 +1,10 @@
 import { PacketType } from "socket.io-parser";
 import type { LinkInfo } from "../../../lib/net/link";
-import { RelayEncoder } from "../../../lib/net/relay-parser";
+import { createBundler, RelayDecoder, RelayEncoder } from "../../../lib/net/relay-parser";
 import { relayedBeats } from "../../../lib/net/site-link";
 import type { CoordinatorToSite, Heartbeat } from "../../../lib/protocol/coordination/message";
 import type { SiteId } from "../../../lib/protocol/ids";
-import { planes, type SeatReport } from "../../../lib/protocol/lab/wire";
+import { planes, type RelayedFrame, type SeatReport } from "../../../lib/protocol/lab/wire";
 import type { Outcome } from "../../../lib/protocol/operation";
 import { origin as beginning } from "../../../lib/protocol/position";
 import type { View } from "../../../lib/protocol/view";
@@ -22,6 +22,7 @@ export type Ticket = {
 
 /** What went to these tabs and from them since it was last emptied. */
 export type Tally = {
+  /** Each frame counts as one, however many travel together. */
   messages: number;
   /** Pictures and timelines among them, and their size. */
   news: number;
@@ -54,9 +55,9 @@ export async function openTab(
   const sizes = letterBytes(site as SiteId, pod as readonly SiteId[]);
   const [entry, receipt] = [new Uint8Array(sizes.append), new Uint8Array(sizes.ack)];
 
-  function send(packet: string | Uint8Array, socket = main): void {
+  function send(packet: string): void {
     tally.messages += 1;
-    socket.send(packet);
+    main.send(packet);
   }
 
   function beat(): void {
@@ -107,8 +108,8 @@ export async function openTab(
     }
   }
 
-  function ship(events: readonly unknown[]): void {
-    send(`42${planes.control},1${JSON.stringify(["trace", "pod-1", events])}`);
+  function ship(...batch: readonly unknown[]): void {
+    send(`42${planes.control},1${JSON.stringify(["trace", "pod-1", ...batch])}`);
   }
 
   /** The first answer says where the trace goes on. */
@@ -129,17 +130,21 @@ export async function openTab(
   await Promise.all([control, coordination, edge].map((plane) => main.join(plane, auth)));
   // Whoever waits for the relay lives all the same, and says so.
   const stopBeating = inOwnTime(beat, heartbeatMs);
-  const bulk = await openPlainSocket(origin, auth.code, onFrame);
+  const bundler = createBundler((bundle) => {
+    const [packet] = encoder.encode({ type: PacketType.EVENT, nsp: relay, data: ["frames", bundle] });
+    bulk.send(packet as Uint8Array);
+  }, queueMicrotask);
+  const decoder = new RelayDecoder().on("decoded", ({ data }) => data[1].forEach(onFrame));
+  const bulk = await openPlainSocket(origin, auth.code, (packet, isText) => isText || decoder.add(packet));
   await bulk.join(relay, { ...auth, site });
 
   const far = relayed(site, pod);
   let frames = 0;
 
   /** With whom it has no direct path it speaks through the server. */
-  function speakTo(to: string, frame: Uint8Array): void {
-    const data = ["frame", to, auth.incarnation, frame];
-    const [packet] = encoder.encode({ type: PacketType.EVENT, nsp: relay, data });
-    send(packet as Uint8Array, bulk);
+  function speakTo(to: string, bytes: Uint8Array): void {
+    tally.messages += 1;
+    bundler.add({ site: to as SiteId, incarnation: auth.incarnation, bytes });
   }
 
   /** To each a question and an answer in so many seconds. */
@@ -156,9 +161,9 @@ export async function openTab(
     if (isLeader()) for (const to of far) speakTo(to, entry);
   }
 
-  function onFrame(frame: Buffer, isText: boolean): void {
+  function onFrame({ bytes }: RelayedFrame): void {
     tally.messages += 1;
-    if (isText || frame.length < entry.length || view === null || view.primary === null) return;
+    if (bytes.length < entry.length || view === null || view.primary === null) return;
     speakTo(view.primary, receipt);
   }
 
@@ -170,7 +175,7 @@ export async function openTab(
     inOwnTime(() => send(report), reportEveryMs),
     () => copying?.close(),
   ];
-  setTimeout(() => ship([]), Math.random() * reportEveryMs);
+  setTimeout(() => ship([], []), Math.random() * reportEveryMs);
   return {
     close() {
       for (const stop of stops) stop();

@@ -10,31 +10,34 @@ import { mumbai, pune } from "./fakes";
 function createRig(firstE = 1) {
   const timing = createFakeTiming();
   const shipped: TraceEvent[][] = [];
+  const rows: string[] = [];
   const skipped: string[] = [];
   const connection: { line: string | null } = { line: "first" };
   const recorder = createRecorder({
     site: mumbai,
+    index: 1,
     firstE,
     timing,
     time: () => ({ atMs: timing.now(), errMs: 2, wallMs: 1_000 + timing.now() }),
-    ship: (events) => shipped.push([...events]),
+    ship(events, clocks) {
+      shipped.push([...events]);
+      rows.push(...clocks);
+    },
     line: () => connection.line,
     onEvent: () => {},
     onSkipped: (name) => skipped.push(name),
   });
-  return { recorder, timing, shipped, skipped, connection };
+  return { recorder, timing, shipped, rows, skipped, connection };
 }
 const note = (text: string) => ({ kind: "note", text }) as const;
 
 test("events are numbered from where the server stands, without gaps, and are valid trace events", () => {
-  const { recorder, timing, shipped } = createRig(41);
+  const { recorder, timing, shipped, rows } = createRig(41);
   recorder.record(note("a"));
   recorder.record(note("b"));
   timing.advance(shipEveryMs);
-  expect(shipped[0]?.map(({ e, vc }) => ({ e, own: vc.mumbai }))).toEqual([
-    { e: 41, own: 41 },
-    { e: 42, own: 42 },
-  ]);
+  expect(shipped[0]?.map(({ e }) => e)).toEqual([41, 42]);
+  expect(rows).toEqual(["0,41", "0,42"]);
   for (const event of shipped[0] ?? []) expect(traceEventSchema.safeParse(event).success).toBe(true);
 });
 
@@ -91,14 +94,15 @@ test("a student's own vote overtakes what waits for its answer, but never over a
 });
 
 test("what another site had seen comes before what happens here afterwards", () => {
-  const { recorder, timing, shipped } = createRig();
+  const { recorder, timing, shipped, rows } = createRig();
   const stale = { type: "stale", epoch: 1 } as const;
-  recorder.received(pune, stale, { vc: { pune: 7, mumbai: 99 }, hlc: { l: 50_000, c: 3 } });
+  recorder.received(pune, stale, { vc: {}, row: [0, 99, 0, 7], hlc: { l: 50_000, c: 3 } });
   recorder.record(note("after"));
   timing.advance(shipEveryMs);
   const after = shipped[0]?.at(-1);
   // Nobody else moves this site's own counter.
-  expect(after?.vc).toEqual({ pune: 7, mumbai: 2 });
+  expect(rows.at(-1)).toBe("0,2,0,7");
+  expect(recorder.stamp().row).toEqual([0, 2, 0, 7]);
   expect(after?.hlc).toEqual([50_000, 5]);
 });
 

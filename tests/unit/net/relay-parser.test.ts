@@ -1,0 +1,65 @@
+import { PacketType } from "socket.io-parser";
+import { expect, test } from "vitest";
+import { createBundler, RelayDecoder, RelayEncoder } from "../../../lib/net/relay-parser";
+import type { SiteId } from "../../../lib/protocol/ids";
+import { planes, type RelayedFrame } from "../../../lib/protocol/lab/wire";
+import { limits } from "../../../lib/protocol/limits";
+
+function frame(site: string, length: number): RelayedFrame {
+  return { site: site as SiteId, incarnation: 70_000, bytes: new Uint8Array(length).fill(length % 256) };
+}
+
+function encoded(frames: readonly RelayedFrame[]): Uint8Array {
+  const pieces = new RelayEncoder().encode({
+    type: PacketType.EVENT,
+    nsp: planes.relay,
+    data: ["frames", frames],
+  });
+  expect(pieces).toHaveLength(1);
+  return pieces[0] as Uint8Array;
+}
+
+function decoded(bytes: Uint8Array): readonly RelayedFrame[] {
+  const frames: RelayedFrame[] = [];
+  new RelayDecoder().on("decoded", ({ data }) => frames.push(...data[1])).add(bytes);
+  return frames;
+}
+
+function createRig() {
+  const sent: (readonly RelayedFrame[])[] = [];
+  const due: (() => void)[] = [];
+  const bundler = createBundler(
+    (frames) => sent.push(frames),
+    (run) => due.push(run),
+  );
+  const endMoment = () => {
+    for (const run of due.splice(0)) run();
+  };
+  return { bundler, sent, endMoment };
+}
+
+test("the frames of one moment are one message, and come out of it as they went in", () => {
+  const { bundler, sent, endMoment } = createRig();
+  const frames = [frame("pune", 300), frame("sao-paulo", 0), frame("pune", 7)];
+  for (const each of frames) bundler.add(each);
+  expect(sent).toEqual([]);
+  endMoment();
+  expect(sent.map(encoded).map(decoded)).toEqual([frames]);
+});
+
+test("no message grows beyond what the server reads, and the order stays", () => {
+  const { bundler, sent, endMoment } = createRig();
+  const frames = [30_000, 30_001, limits.frameBytes, 1, 2].map((length) => frame("lima", length));
+  for (const each of frames) bundler.add(each);
+  endMoment();
+  expect(sent.map(({ length }) => length)).toEqual([1, 1, 1, 2]);
+  expect(sent.flat().map(({ bytes }) => bytes.length)).toEqual(frames.map(({ bytes }) => bytes.length));
+  for (const bundle of sent) expect(encoded(bundle).length).toBeLessThanOrEqual(limits.frameBytesMax);
+});
+
+test("a message that ends within a frame holds none", () => {
+  const first = frame("pune", 3);
+  const bytes = encoded([first, frame("lima", 5)]);
+  for (let length = 0; length < bytes.length; length += 1)
+    expect(decoded(bytes.subarray(0, length))).toEqual(length === encoded([first]).length ? [first] : []);
+});
