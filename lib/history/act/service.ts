@@ -38,6 +38,7 @@ function isBreak(event: EventOf<"fault">): boolean {
 
 /** One break may take several verbs, and live each of them takes a moment. */
 const oneBreakMs = 1_000;
+const atOnceMs = 1_000;
 
 /** Starts before the first event. */
 export function createService(): Service {
@@ -51,7 +52,7 @@ export function createService(): Service {
   /** When everything was healed. A client that is served only after that counts as having waited until then. */
   let healedMs = Number.POSITIVE_INFINITY;
   let lastSavedMs = Number.NEGATIVE_INFINITY;
-  /** By customer, what the first write saved after the last break had to wait; null while there is none. */
+  /** By customer, what the first write served after the last break had to wait; null while there is none. */
   const waits = new Map<string, number | null>();
 
   /** The figures are about the fault: what was counted before it is dropped. */
@@ -65,24 +66,26 @@ export function createService(): Service {
   function onWrite({ call, end }: Ended): void {
     const tookMs = end.atMs - call.atMs;
     const isSaved = end.kind === "ok";
+    const isAnswered = isSaved || isServed(end.kind, end.error);
     if (isSaved) {
       count.saved += 1;
       usual.add(tookMs);
       if (call.atMs >= sinceMs()) latencies.add(tookMs);
       if (repairedMs === null) lastSavedMs = end.atMs;
-    } else if (!isServed(end.kind, end.error)) count.refused += 1;
-    if (call.atMs >= first.fromMs && call.atMs < first.toMs) {
+    } else if (!isAnswered) count.refused += 1;
+    // A write that the repair cut short says nothing of the fault.
+    if (call.atMs >= first.fromMs && Math.min(end.atMs, call.atMs + atOnceMs) < first.toMs) {
       first.asked += 1;
-      if (isSaved && tookMs <= 1000) first.quick += 1;
+      if (isSaved && tookMs <= atOnceMs) first.quick += 1;
     }
-    if (call.site === "edge") onCustomer(call.session, isSaved ? end.atMs : null);
+    if (call.site === "edge") onCustomer(call.session, isAnswered ? end.atMs : null);
   }
 
   /** A client without a request after the fault did not wait. */
-  function onCustomer(session: string, savedAtMs: number | null): void {
+  function onCustomer(session: string, servedAtMs: number | null): void {
     if (brokenMs === null) return;
     const waitedMs = waits.get(session) ?? null;
-    if (savedAtMs !== null) waits.set(session, waitedMs ?? savedAtMs - brokenMs);
+    if (servedAtMs !== null) waits.set(session, waitedMs ?? servedAtMs - brokenMs);
     // In a live run a fault takes a moment to reach its site: a client that was still served in that moment and then
     // fails counts as waiting.
     else if (waitedMs === null || waitedMs < oneBreakMs) waits.set(session, null);

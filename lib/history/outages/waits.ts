@@ -1,10 +1,10 @@
 import { isPassing } from "../../protocol/error-code";
 import { type SiteId, siteIdSchema } from "../../protocol/ids";
 import type { Ended } from "../operations";
-import { type EventOf, isRead } from "../outcomes";
+import { type EventOf, isRead, isServed } from "../outcomes";
 import { noticeableMs } from "./outages";
 
-/** A time in which the people of one city asked for writes and had none saved. */
+/** A time in which the people of one city asked for writes and had none saved, nor heard that a seat is taken. */
 export type Wait = { readonly site: SiteId; readonly fromMs: number; readonly toMs: number };
 
 /** Follows, city by city, who asks and is not served. */
@@ -23,8 +23,8 @@ export type Waits = {
 const patienceMs = 5_000;
 
 type City = {
-  /** When something was last saved for them. */
-  savedMs: number;
+  /** When a write of theirs was last served. */
+  servedMs: number;
   /** Since when they ask in vain; null while they do not. */
   sinceMs: number | null;
   /** When they were last refused, or gave up. */
@@ -41,16 +41,16 @@ export function createWaits(
   const over: Wait[] = [];
 
   function cityOf(site: SiteId): City {
-    const city = cities.get(site) ?? { savedMs: 0, sinceMs: null, triedMs: 0 };
+    const city = cities.get(site) ?? { servedMs: 0, sinceMs: null, triedMs: 0 };
     cities.set(site, city);
     return city;
   }
 
-  /** When they first asked for a write that is still open, since one was saved for them. */
-  function openSince(site: SiteId, savedMs: number): number {
+  /** When they first asked for a write that is still open, since one was served. */
+  function openSince(site: SiteId, servedMs: number): number {
     let firstMs = Number.POSITIVE_INFINITY;
     for (const call of open()) {
-      const isFirst = !isRead(call.f) && call.atMs >= savedMs && call.atMs < firstMs;
+      const isFirst = !isRead(call.f) && call.atMs >= servedMs && call.atMs < firstMs;
       if (isFirst && homeOf(call, sites) === site) firstMs = call.atMs;
     }
     return firstMs;
@@ -68,8 +68,8 @@ export function createWaits(
   }
 
   function underWay(nowMs: number): readonly Wait[] {
-    return [...cities].flatMap(([site, { savedMs, sinceMs, triedMs }]): Wait[] => {
-      const openMs = openSince(site, savedMs);
+    return [...cities].flatMap(([site, { servedMs, sinceMs, triedMs }]): Wait[] => {
+      const openMs = openSince(site, servedMs);
       const fromMs = Math.min(sinceMs ?? openMs, openMs);
       const isWaiting = openMs <= nowMs || nowMs - triedMs <= patienceMs;
       return fromMs > nowMs ? [] : [{ site, fromMs, toMs: isWaiting ? nowMs : triedMs }];
@@ -89,12 +89,12 @@ export function createWaits(
       const city = cityOf(site);
       hadLeft(city, site, call.atMs);
       const askedMs = Math.min(city.sinceMs ?? Number.POSITIVE_INFINITY, call.atMs);
-      if (end.kind === "ok") {
-        if (end.atMs <= city.savedMs) return;
-        close(site, Math.max(city.savedMs, Math.min(askedMs, openSince(site, city.savedMs))), end.atMs);
-        city.savedMs = end.atMs;
+      if (end.kind === "ok" || isServed(end.kind, end.error)) {
+        if (end.atMs <= city.servedMs) return;
+        close(site, Math.max(city.servedMs, Math.min(askedMs, openSince(site, city.servedMs))), end.atMs);
+        city.servedMs = end.atMs;
         city.sinceMs = null;
-      } else if (isPassing(end.error) && !isGone(call, end.error) && call.atMs >= city.savedMs) {
+      } else if (isPassing(end.error) && !isGone(call, end.error) && call.atMs >= city.servedMs) {
         city.sinceMs = askedMs;
         city.triedMs = Math.max(city.triedMs, end.atMs);
       }

@@ -3,6 +3,7 @@ import { createClientOps } from "../../../lib/history/operations";
 import { createWaits } from "../../../lib/history/outages/waits";
 import type { SiteId } from "../../../lib/protocol/ids";
 import type { TraceEvent } from "../../../lib/protocol/trace";
+import { invoke, notDone, traceOf } from "./events";
 
 const sites = ["mumbai", "pune"] as SiteId[];
 
@@ -55,4 +56,24 @@ test("who has not asked for long waits no longer, and whoever is served as usual
 test("a write that hangs is a wait while it does", () => {
   const found = waits({ mumbai: [[0, 10]], pune: [[1000, 4000]] });
   expect(found.longest(9000)).toEqual({ site: "pune", fromMs: 1000, toMs: 5000 });
+});
+
+test("whoever hears that the seat is taken has been served, and waits no longer", () => {
+  const ops = createClientOps();
+  const found = createWaits(sites, ops.open, () => 10);
+  const booked = (n: number, error: string) =>
+    [
+      [1000 * n, "pune", invoke(`pune.1:${n}`, "cas")],
+      [1000 * n + 10, "pune", notDone("fail", `pune.1:${n}`, error, "cas")],
+    ] as const;
+  for (const event of traceOf(
+    ...booked(1, "NO_PRIMARY"),
+    ...booked(2, "NO_PRIMARY"),
+    ...booked(3, "CAS_MISMATCH"),
+  )) {
+    const ended = ops.add(event);
+    if (ended !== null) found.ended(ended);
+  }
+  for (const nowMs of [4000, 6000, 60_000])
+    expect(found.longest(nowMs)).toEqual({ site: "pune", fromMs: 1000, toMs: 3010 });
 });
