@@ -8,7 +8,7 @@ import {
   type FinalKey,
   findAfter,
   isLoss,
-  readersIn,
+  readerOf,
   standingOn,
 } from "./standing";
 import { canEmpty, carries, fieldOf, isOfOneField, isWhole, keepsUnread, merges, slotOf } from "./write-kind";
@@ -46,7 +46,6 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
   const named = new Map(on.map((write) => [write.op, write]));
   const key: OnKey = { on, named, takers: takersIn(on) };
   const sameAs = sameRevisions(on);
-  const readerOf = readersIn(on);
   const fates = new Map<string, Fate>();
 
   function fateOf(write: Write): Fate {
@@ -79,7 +78,7 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
     const isReplaced = rule !== null && keepsUnread(rule);
     // A write to a part of the value, such as an increment, first resolves the siblings to one value, which
     // does not add them up.
-    const reader = rule === "siblings" ? readerOf(write) : undefined;
+    const reader = rule === "siblings" ? readerOf(write, on) : undefined;
     if (reader !== undefined && !isWhole(reader.f))
       return adds(write.f) ? "silentlyLost" : fateInMerge(write, final, key);
     if (isReplaced && isSeenIn(on, write)) return "overwrittenKnowingly";
@@ -207,7 +206,7 @@ function fateInField(write: Write, final: FinalKey, key: OnKey, heirs: readonly 
   if (isInForce(write, final, key)) return fateInMerge(write, final, key);
   for (const fate of ["surviving", "overwrittenKnowingly", "silentlyLost"] as const)
     if (heirs.includes(fate)) return fate;
-  const isBeaten = writesOf(write.yieldedTo, key).some((other) => !saw(other, write));
+  const isBeaten = knownAmong(write.yieldedTo, key).some((other) => !saw(other, write));
   const isReplaced = key.on.some((other) => !adds(other.f) && other.f !== "patch" && saw(other, write));
   if (isReplaced && !isBeaten) return "overwrittenKnowingly";
   return write.holders.size === 0 ? "erased" : "silentlyLost";
@@ -221,11 +220,11 @@ function isUndone(write: Write, { takers }: OnKey): boolean {
 
 /** True where a site shows another value of the same field, whose author had not seen this one. */
 function isBeaten(write: Write, key: OnKey): boolean {
-  const beaters = writesOf(write.beatenAt.values(), key);
+  const beaters = knownAmong(write.beatenAt.values(), key);
   return beaters.some((other) => !adds(other.f) && !carries(other, write) && !saw(other, write));
 }
 
-function writesOf(ops: Iterable<string>, { named }: OnKey): readonly Write[] {
+function knownAmong(ops: Iterable<string>, { named }: OnKey): readonly Write[] {
   return [...ops].flatMap((op) => named.get(op) ?? []);
 }
 

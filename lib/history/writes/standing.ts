@@ -29,7 +29,6 @@ export function isLoss(fate: Fate | undefined): fate is "silentlyLost" | "erased
  */
 export function standingOn(on: readonly Write[]): FinalKey {
   const children = childrenIn(on);
-  const readerOf = readersIn(on);
   const isGone = ({ discarded, absent, holders }: Write) => discarded || absent || holders.size === 0;
   const heads = on.filter((write) => {
     const heirs = children.get(write.op) ?? [];
@@ -37,7 +36,7 @@ export function standingOn(on: readonly Write[]): FinalKey {
     const isStanding = !isGone(write) && !isBeaten && heirs.every(isGone);
     // A write that replaces siblings names only one of them as its parent, but its author had read all of them, and
     // so replaced them all.
-    return isStanding && (write.era?.rule !== "siblings" || readerOf(write) === undefined);
+    return isStanding && (write.era?.rule !== "siblings" || readerOf(write, on) === undefined);
   });
   const ops = heads.map(({ op }) => op);
   return { version: ops.at(-1) ?? null, value: undefined, beside: ops, sites: [] };
@@ -53,8 +52,8 @@ function isBehind({ f, beatenAt, yieldedTo }: Write, heirs: readonly Write[]): b
 }
 
 /** The first write whose session had read another one; undefined where nobody has. */
-export function readersIn(on: readonly Write[]): (write: Write) => Write | undefined {
-  return (write) => findAfter(on, write, (other) => other !== write && hasRead(other, write));
+export function readerOf(write: Write, on: readonly Write[]): Write | undefined {
+  return findAfter(on, write, (other) => other !== write && hasRead(other, write));
 }
 
 /**
