@@ -1,5 +1,7 @@
 import { type ActInput, type BundledLesson, onceBegun } from "./bundled-lesson";
 
+const leaderDies = { ...onceBegun, do: "crash", site: "$leader" } as const;
+
 const byName: ActInput = {
   id: "by-name",
   title: "The name is old",
@@ -24,11 +26,12 @@ const byName: ActInput = {
     ],
     truth: { metric: "customersWaitMs", upTo: [5500, 20_000, 3_600_000] },
   },
-  break: [{ ...onceBegun, do: "crash", site: "$leader" }],
+  // Soon, while most of the twelve seconds are left: after six, the name would cost no more than a proxy does.
+  break: [{ ...leaderDies, afterMs: 3000 }],
   seeMs: 20_000,
   result: "failover",
   expect: [
-    { metric: "customersWaitMs", atLeast: 6000, atMost: 16_000 },
+    { metric: "customersWaitMs", atLeast: 8000, atMost: 16_000 },
     { metric: "failovers", equals: 1 },
   ],
 };
@@ -51,6 +54,7 @@ const byAddress: ActInput = {
     whyNot: ["", "Your phone keeps the same address: nothing has to run out."],
     truth: { metric: "customersWaitMs", upTo: [9000, 3_600_000] },
   },
+  break: [leaderDies],
   seeMs: 12_000,
   expect: [
     { metric: "customersWaitMs", atMost: 5000 },
@@ -77,6 +81,7 @@ const byProxy: ActInput = {
     truth: { metric: "customersWaitMs", upTo: [9000, 3_600_000] },
   },
   seeMs: 12_000,
+  break: [leaderDies],
   expect: [{ metric: "customersWaitMs", atLeast: 2000, atMost: 8000 }],
 };
 
@@ -104,7 +109,7 @@ const openConnection: ActInput = {
   },
   break: [
     // By then everybody's first address has run out: all look the name up anew while the leader is down, and hold that.
-    { ...onceBegun, afterMs: 9000, do: "crash", site: "$leader" },
+    { ...leaderDies, afterMs: 9000 },
     { afterMs: 5000, do: "restart", site: "$leader" },
   ],
   seeMs: 16_000,
