@@ -108,7 +108,14 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
           className="flex min-h-0 flex-col border-line bg-surface px-6 pt-4.5 pb-6 max-lg:border-b lg:border-r"
         >
           <Brand code={lab.code} onCode={() => setDetails("lab")} />
-          <RunOfShow lesson={lesson} teacher={teacher} code={lab.code} run={run} back={back} />
+          <RunOfShow
+            lesson={lesson}
+            teacher={teacher}
+            here={lab.cities.filter(({ isHere }) => isHere).length}
+            code={lab.code}
+            run={run}
+            back={back}
+          />
           <NextButton step={next}>
             {pod !== null && cut === null && typeof act?.goesOnMs === "number" && (
               <ByItself pod={pod} atMs={act.goesOnMs} />

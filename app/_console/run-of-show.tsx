@@ -1,3 +1,4 @@
+import { useState } from "react";
 import {
   type ActPicture,
   accidents,
@@ -7,6 +8,7 @@ import {
   type TeacherPicture,
 } from "@/lib/protocol/lab/lesson";
 import { capital } from "@/lib/protocol/words";
+import { Button } from "../_kit/button";
 import { seconds } from "../_kit/format";
 import { OwnWords, quotable, useOwnWords } from "../_kit/own-words";
 import type { RunCommands } from "./commands";
@@ -17,12 +19,15 @@ type Jump = (act: ActPicture) => void;
 export function RunOfShow({
   lesson,
   teacher,
+  here,
   code,
   run,
   back,
 }: {
   readonly lesson: LessonPicture;
   readonly teacher: TeacherPicture | null;
+  /** How many cities are here, bots included. */
+  readonly here: number;
   readonly code: string;
   readonly run: RunCommands;
   readonly back: (() => void) | null;
@@ -62,6 +67,9 @@ export function RunOfShow({
             {act.waitingFor}
           </p>
         )}
+        {act !== null && teacher?.meantFor !== undefined && (
+          <TooFew act={act.id} meantFor={teacher.meantFor} here={here} run={run} />
+        )}
         {act?.question && teacher !== null && (
           <Expectations
             answers={act.question.answers}
@@ -92,6 +100,40 @@ export function RunOfShow({
         <ActControls {...{ act, teacher, run, back }} />
         <ActList acts={acts} from={0} to={acts.length} onJump={onJump} label="All acts" />
       </details>
+    </div>
+  );
+}
+
+/** With fewer cities an act runs, but its words are no longer true: of three cities, two that die are a majority. */
+function TooFew({
+  act,
+  meantFor,
+  here,
+  run,
+}: {
+  readonly act: string;
+  readonly meantFor: number;
+  readonly here: number;
+  readonly run: RunCommands;
+}) {
+  const [isFilling, setFilling] = useState(false);
+  const count = meantFor - here;
+  const bots = count === 1 ? "1 bot" : `${count} bots`;
+
+  async function fill(): Promise<void> {
+    setFilling(true);
+    if (count <= 0 || (await run("", { do: "addBots", count }))) await run("", { do: "act", id: act });
+    setFilling(false);
+  }
+
+  return (
+    <div className="mt-3 flex items-center justify-between gap-3">
+      <p role="status" className="text-muted">
+        Meant for {meantFor} cities. With fewer it may end otherwise.
+      </p>
+      <Button className="shrink-0" disabled={isFilling} onClick={() => void fill()}>
+        {count > 0 ? `Add ${bots}` : "Take all in"}
+      </Button>
     </div>
   );
 }

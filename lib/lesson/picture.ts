@@ -75,6 +75,7 @@ export function teacherPicture(lesson: Lesson, state: LessonState): Omit<Teacher
     next: nextWords(lesson, state),
     counts: act === undefined ? [] : countsOf(act, state),
     ...(source !== null && { functions: [...functionsIn(state, source.id)] }),
+    ...(run?.step === "predict" && run.formation.missing > 0 && { meantFor: act?.cities }),
     isStopped: state.stoppedAtMs !== null,
   };
 }

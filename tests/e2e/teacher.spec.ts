@@ -1,5 +1,5 @@
 import { expect, type Locator } from "@playwright/test";
-import { createLab } from "./lab-server";
+import { command, createLab } from "./lab-server";
 import { test } from "./story";
 import { meshed, openClass, pressNext, until } from "./tabs";
 
@@ -79,4 +79,22 @@ test("a line through the room shows both sides before it cuts; one button heals 
   await meshed(tabs);
   for (const name of ["Clock +4 s", "Crash"])
     await expect(console.getByRole("button", { name })).toHaveAttribute("aria-pressed", "false");
+});
+
+test("an act that is meant for more cities than are here says so, and one press fills it with bots", async ({
+  page,
+  server,
+}) => {
+  const lab = await createLab(server, { lesson: "consensus" });
+  await page.goto(lab.consoleUrl);
+  await command(server, lab, { do: "addBots", count: 3 });
+  await expect(page.getByText("3 bots")).toBeVisible({ timeout: 60_000 });
+  await page.getByRole("button", { name: "Five lose two" }).click();
+  const now = page.getByRole("region", { name: "Now" });
+  await expect(now).toContainText("Meant for 5 cities.");
+  await now.getByRole("button", { name: "Add 2 bots" }).click();
+  await expect(now).not.toContainText("Meant for", { timeout: 30_000 });
+  await expect(page.getByRole("button", { name: /, (primary|replica), epoch/ })).toHaveCount(5, {
+    timeout: 60_000,
+  });
 });

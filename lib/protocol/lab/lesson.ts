@@ -191,6 +191,8 @@ export const teacherPictureSchema = z.object({
   quiet: z.array(siteIdSchema),
   /** What the class has written, where the act is about that, the most common first. */
   functions: z.optional(z.array(classFunctionSchema)),
+  /** How many cities the act is meant for, where it has begun with fewer and nothing is broken yet. */
+  meantFor: z.optional(count),
   /** The lesson's clock stands still: nothing breaks or heals by itself. */
   isStopped: z.boolean(),
 });
