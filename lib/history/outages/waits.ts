@@ -67,19 +67,20 @@ export function createWaits(
     city.sinceMs = null;
   }
 
-  function underWay(nowMs: number): readonly Wait[] {
+  /** `graceMs`: for so long after a refusal people are taken to be waiting still. */
+  function underWay(nowMs: number, graceMs: number): readonly Wait[] {
     return [...cities].flatMap(([site, { servedMs, sinceMs, triedMs }]): Wait[] => {
       const openMs = openSince(site, servedMs);
       const fromMs = Math.min(sinceMs ?? openMs, openMs);
-      const isWaiting = openMs <= nowMs || nowMs - triedMs <= patienceMs;
+      const isWaiting = openMs <= nowMs || nowMs - triedMs <= graceMs;
       return fromMs > nowMs ? [] : [{ site, fromMs, toMs: isWaiting ? nowMs : triedMs }];
     });
   }
 
   /** A gap no longer than the usual latency of a write is no wait. */
-  function all(nowMs: number): readonly Wait[] {
+  function all(nowMs: number, graceMs: number): readonly Wait[] {
     const leastMs = noticeableMs + usualMs();
-    return [...over, ...underWay(nowMs)].filter(({ fromMs, toMs }) => toMs - fromMs >= leastMs);
+    return [...over, ...underWay(nowMs, graceMs)].filter(({ fromMs, toMs }) => toMs - fromMs >= leastMs);
   }
 
   return {
@@ -99,13 +100,14 @@ export function createWaits(
         city.triedMs = Math.max(city.triedMs, end.atMs);
       }
     },
+    // No grace: where they never ask again, a result would count up for seconds and then take them back.
     longest: (nowMs) =>
-      all(nowMs).reduce<Wait | null>(
+      all(nowMs, 0).reduce<Wait | null>(
         (longest, wait) => (longest === null || lengthOf(wait) > lengthOf(longest) ? wait : longest),
         null,
       ),
     served(steps, nowMs) {
-      const waits = all(nowMs);
+      const waits = all(nowMs, patienceMs);
       const stepMs = nowMs / steps;
       return Array.from({ length: steps }, (_, i) => {
         const [fromMs, toMs] = [i * stepMs, (i + 1) * stepMs];

@@ -77,3 +77,9 @@ test("whoever hears that the seat is taken has been served, and waits no longer"
   for (const nowMs of [4000, 6000, 60_000])
     expect(found.longest(nowMs)).toEqual({ site: "pune", fromMs: 1000, toMs: 3010 });
 });
+
+test("the wait of people who were refused and ask no more does not grow, nor shrink later", () => {
+  const found = waits({ pune: [0, 1000, 2000].map((ms) => [ms, -10] as const) });
+  for (const nowMs of [2500, 6000, 60_000])
+    expect(found.longest(nowMs)).toEqual({ site: "pune", fromMs: 0, toMs: 2010 });
+});
