@@ -70,3 +70,29 @@ test("a class of writers begins though a phone sleeps: nobody takes it for one t
   await server.close();
   expect(server.errors).toEqual([]);
 });
+
+test("a teacher who presses on to the result sees none until the halves have merged", async () => {
+  const server = await startServer();
+  const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
+  const console = await openConsole(server, lab);
+  await command(server, lab, { do: "addBots", count: 4 });
+  await until("all are there", () => console.picture?.cities.filter(({ isHere }) => isHere).length === 4);
+  await command(server, lab, { do: "act", id: "room-splits", step: "see" });
+  const pod = () => console.picture?.pods[0];
+  await until("the room is cut", () => pod()?.sides.length === 2);
+  const saved = pod()?.figures.writesOk ?? 0;
+  await until("both halves have voted", () => (pod()?.figures.writesOk ?? 0) >= saved + 12);
+
+  const isShown: boolean[] = [];
+  console.socket.on("picture", () => {
+    const { acts = [], act } = console.picture?.lesson ?? {};
+    if (act?.step === "explain") isShown.push(acts[act.index]?.result !== null);
+  });
+  await command(server, lab, { do: "next" });
+  await until("there is a result", () => isShown.includes(true));
+  expect(isShown[0]).toBe(false);
+
+  console.socket.close();
+  await server.close();
+  expect(server.errors).toEqual([]);
+});

@@ -156,13 +156,31 @@ export function createConductor(options: ConductorOptions): Conductor {
     // on it.
     if (way.run === null || pod === undefined || !pod.isComplete()) return;
     happen({ type: "tick", atMs: clock.wall(), progress: progressOf(pod) });
-    if (way.run.step === "explain" && clock.now() - measuredAt >= measureMs && !isMerging(way.run, pod))
-      measure();
+    if (clock.now() - measuredAt >= measureMs) measureIfShown();
   }
 
-  function isMerging({ index, sinceMs }: ActRun, pod: Pod): boolean {
-    const isHealing = running().lesson.acts[index]?.heal === true && clock.wall() - sinceMs < mergedByMs;
-    return isHealing && !pod.hasCaughtUp(sinceMs);
+  function measureIfShown(): void {
+    const { lesson, way } = running();
+    const { run } = way;
+    const [pod] = options.pods();
+    const act = lesson.acts[run?.index ?? -1];
+    if (run?.step !== "explain" || act === undefined || pod === undefined) return;
+    if (isSettled(run) || isMerging(act, run, pod)) return;
+    measuredAt = clock.now();
+    if (act.runs === undefined) measure();
+    // What the class's function made is the result: there is none before the cities have told.
+    else
+      void askMerged(act, pod, run.round)
+        .then(() => !isClosed && running().way.run?.round === run.round && measure())
+        .catch(options.onError);
+  }
+
+  function isSettled({ step, sinceMs }: ActRun): boolean {
+    return step === "explain" && clock.wall() - sinceMs > settledMs;
+  }
+
+  function isMerging({ heal }: Act, { sinceMs }: ActRun, pod: Pod): boolean {
+    return heal && clock.wall() - sinceMs < mergedByMs && !pod.hasCaughtUp(sinceMs);
   }
 
   function forgetWhoLeft(): void {
@@ -175,15 +193,12 @@ export function createConductor(options: ConductorOptions): Conductor {
 
   /** What the act has come to so far; late evidence may still change it. */
   function measure(): void {
-    measuredAt = clock.now();
     const { lesson, way } = running();
     const [pod] = options.pods();
     const act = lesson.acts[way.run?.index ?? -1];
     if (way.run === null || act === undefined || pod === undefined) return;
-    if (way.run.step === "explain" && clock.wall() - way.run.sinceMs > settledMs) return;
+    if (isSettled(way.run)) return;
     const { round } = way.run;
-    if (act.runs !== undefined && way.run.step === "explain")
-      void askMerged(act, pod, round).catch(options.onError);
     const result = {
       ...actResultOf(act, pod, podOf(log.state(), pod.id).cluster),
       ...(merged?.round === round && merged.told !== null && { merged: merged.told.value }),
@@ -254,8 +269,11 @@ export function createConductor(options: ConductorOptions): Conductor {
     async lead(lead) {
       if (isForming(lead)) await arrivals();
       await options.pods()[0]?.recall();
-      measure();
+      // An act that is left keeps what it has come to.
+      if (isForming(lead) || lead.type === "back" || lead.type === "choose") measure();
+      const round = running().way.run?.round;
       const refused = happen(eventOf(lead));
+      if (running().way.run?.round === round) measureIfShown();
       if (refused === null) options.show();
       await doing;
       return refused;
