@@ -1,5 +1,4 @@
-/** A list that is in order, with one more where it belongs. */
+/** A list that is in order, with one more where it belongs: as a rule near the end, so it is looked for from there. */
 export function withInOrder<T>(list: readonly T[], item: T, compare: (a: T, b: T) => number): T[] {
-  const after = list.findIndex((each) => compare(each, item) > 0);
-  return list.toSpliced(after === -1 ? list.length : after, 0, item);
+  return list.toSpliced(list.findLastIndex((each) => compare(each, item) <= 0) + 1, 0, item);
 }

@@ -40,18 +40,27 @@ export type MergeCall = {
 /** Every call behind what some versions show, in their order: the last one makes the value. */
 export function callsOf(versions: readonly Version[], program: string): readonly MergeCall[] {
   const calls: MergeCall[] = [];
-  const all = versions.toSorted((one, other) => compareLwwHlc(one.write, other.write));
-  const cell: Cell = { ...newCell(), all, program, tell: (call) => calls.push(call) };
-  merge(cell, headsOf(all));
+  const cell: Cell = { ...newCell(), program, tell: (call) => calls.push(call) };
+  cell.all = versions.map((version) => numbered(cell, version)).sort(byClock);
+  merge(cell, headsOf(cell.all));
   return calls;
 }
 
+/**
+ * A version with its streams by their numbers in the cell. Each merge of two heads goes through all versions: by names,
+ * with forty cities, that was five sixths of all that a city did.
+ */
+type Numbered = Version & { readonly name: string; readonly stream: number; readonly read: Row };
+/** How far each stream is read; -1 or absent for not at all. */
+type Row = readonly number[];
+
 type Cell = {
+  readonly streams: Map<string, number>;
   /** In the order of their clocks: whoever has read another comes after it. */
-  all: readonly Version[];
+  all: readonly Numbered[];
   names: Set<string>;
   /** The versions that nobody has read, once somebody has asked. */
-  heads: readonly Version[] | null;
+  heads: readonly Numbered[] | null;
   /** How far the writes among `seen` have come, until others are asked for. */
   within: { readonly seen: Vector; readonly come: Vector } | null;
   /** Nothing that it has read is kept any more. */
@@ -64,7 +73,17 @@ type Cell = {
 
 const newCell = (): Cell => ({
   ...{ all: [], names: new Set(), heads: null, within: null, base: null, program: "", made: new Map() },
+  streams: new Map(),
 });
+
+function numbered({ streams }: Cell, { value, write, context }: Version): Numbered {
+  for (const name of [write.stream, ...Object.keys(context)])
+    if (!streams.has(name)) streams.set(name, streams.size);
+  const read = Array.from(streams.keys(), (name) => context[name] ?? -1);
+  return { value, write, context, name: nameOf(write), stream: streams.get(write.stream) ?? 0, read };
+}
+
+const byClock = (one: Version, other: Version) => compareLwwHlc(one.write, other.write);
 
 const madeMost = 1000;
 
@@ -82,7 +101,7 @@ export function createVersions(): Versions {
       cell.names.add(name);
       cell.heads = null;
       if (isAmong(cell.within?.seen, version.write)) cell.within = null;
-      cell.all = withInOrder(cell.all, version, (a, b) => compareLwwHlc(a.write, b.write));
+      cell.all = withInOrder(cell.all, numbered(cell, version), byClock);
     },
     show(key, program) {
       const cell = cells.get(key);
@@ -103,7 +122,7 @@ export function createVersions(): Versions {
       for (const { write, context } of cell?.all ?? []) {
         if (!isAmong(seen, write)) continue;
         raise(come, context);
-        raise(come, { [write.stream]: write.seq });
+        come[write.stream] = Math.max(come[write.stream] ?? -1, write.seq);
       }
       if (cell !== undefined) cell.within = { seen, come };
       return come;
@@ -117,21 +136,25 @@ export function createVersions(): Versions {
         cell.all = all.slice(at);
         cell.base = all[at] ?? null;
         cell.heads = null;
-        cell.names = new Set(cell.all.map(({ write }) => nameOf(write)));
+        cell.names = new Set(cell.all.map(({ name }) => name));
         cell.within = null;
         cell.made.clear();
       }
     },
-    copy: () => [...cells].map(([key, { all }]) => ({ key, versions: [...all] })),
+    copy: () =>
+      [...cells].map(([key, { all }]) => ({
+        key,
+        versions: all.map(({ value, write, context }) => ({ value, write, context })),
+      })),
     bury: (key) => void cells.delete(key),
   };
 }
 
-function merge(cell: Cell, heads: readonly Version[]): Merged {
+function merge(cell: Cell, heads: readonly Numbered[]): Merged {
   const last = heads.at(-1);
   if (last === undefined) return ok(null);
   if (heads.length === 1) return ok(last.value);
-  const name = heads.map(({ write }) => nameOf(write)).join(" ");
+  const name = heads.map((head) => head.name).join(" ");
   const known = cell.made.get(name);
   if (known !== undefined) return known;
   const merged = mergeLast(cell, heads.slice(0, -1), last);
@@ -139,7 +162,7 @@ function merge(cell: Cell, heads: readonly Version[]): Merged {
   return merged;
 }
 
-function mergeLast(cell: Cell, others: readonly Version[], last: Version): Merged {
+function mergeLast(cell: Cell, others: readonly Numbered[], last: Numbered): Merged {
   const a = merge(cell, others);
   if (!a.ok) return a;
   const [behindOthers, behindLast] = [behind(others), behind([last])];
@@ -156,21 +179,31 @@ function mergeLast(cell: Cell, others: readonly Version[], last: Version): Merge
 }
 
 /** Of some versions those that no other of them has read. */
-function headsOf(versions: readonly Version[]): readonly Version[] {
-  const heads: Version[] = [];
-  const read: Record<string, number> = {};
+function headsOf(versions: readonly Numbered[]): readonly Numbered[] {
+  const heads: Numbered[] = [];
+  const read: number[] = [];
   for (const version of versions.toReversed()) {
-    if (heads.length === 0 || !hasRead(read, version.write)) heads.push(version);
-    raise(read, version.context);
+    if (heads.length === 0 || !isIn(read, version)) heads.push(version);
+    raiseRow(read, version.read);
   }
   return heads.reverse();
 }
 
 /** Tells whether a version is one of these or lies behind one. */
-function behind(heads: readonly Version[]): (version: Version) => boolean {
-  const read: Record<string, number> = {};
-  for (const { context } of heads) raise(read, context);
-  return (version) => heads.includes(version) || hasRead(read, version.write);
+function behind(heads: readonly Numbered[]): (version: Numbered) => boolean {
+  const read: number[] = [];
+  for (const head of heads) raiseRow(read, head.read);
+  return (version) => isIn(read, version) || heads.includes(version);
+}
+
+/** `hasRead`, by numbers. */
+function isIn(read: Row, { stream, write: { seq } }: Numbered): boolean {
+  return seq === 0 || (stream < read.length && (read[stream] as number) >= seq);
+}
+
+function raiseRow(read: number[], more: Row): void {
+  while (read.length < more.length) read.push(-1);
+  for (let n = 0; n < more.length; n += 1) read[n] = Math.max(read[n] as number, more[n] as number);
 }
 
 /** True where each of the others has read this one, or was read by it. */
