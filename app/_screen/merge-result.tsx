@@ -4,7 +4,7 @@ import type { LabPicture } from "@/lib/protocol/lab/picture";
 import { cx } from "../_kit/cx";
 import { textWidth } from "../_map/names";
 import { SiteIcon } from "../_site/site-mark";
-import { ActFoot, inTurn, Wall } from "./wall";
+import { ActFoot, fitted, inTurn, Wall } from "./wall";
 import { listed } from "./words";
 
 type Merges = NonNullable<ActResult["merges"]>;
@@ -208,14 +208,18 @@ export function OwnMerge({
   readonly merged: Merged;
 }) {
   const all = thingsOf(merged);
+  const headline = rules.map((rule) => ownMergeWords(merged, rule));
   return (
     <Wall isLong>
       <main className="flex min-h-0 flex-1 flex-col justify-between gap-8 px-24 pt-12 pb-12 portrait:px-10">
         <p className="sr-only">{act.title}</p>
-        <h1 className="-ml-1.5 font-strong text-[9.25rem] leading-[1.02] tracking-[-0.045em]">
-          {rules.map((rule, i) => (
-            <span key={rule.of} className="in-turn block" style={inTurn(i)}>
-              {ownMergeWords(merged, rule)}
+        <h1
+          style={{ fontSize: fitted(headline, 9.25) }}
+          className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
+        >
+          {headline.map((sentence, i) => (
+            <span key={sentence} className="in-turn block" style={inTurn(i)}>
+              {sentence}
             </span>
           ))}
         </h1>
