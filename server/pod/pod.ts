@@ -56,7 +56,9 @@ export type Pod = {
   readonly picture: () => PodPicture;
   /** Every site is there, and writes can be saved. */
   readonly isAtWork: () => boolean;
-  /** Every site that is there has told that it has what was written up to this moment of the wall clock. */
+  /** The sites that run now. One that is busy merging may have been called dead, and is among them. */
+  readonly awake: () => readonly SiteId[];
+  /** Each of them has told that it has what was written up to this moment of the wall clock. */
   readonly hasCaughtUp: (wallMs: number) => boolean;
   /** Saved writes that are gone, with the reason of each. */
   readonly losses: PodEvidence["losses"];
@@ -128,6 +130,13 @@ export function createPod(options: PodOptions): Pod {
       : { ...belief, role, writes: belief.position.lsn };
   }
 
+  function awake(): readonly SiteId[] {
+    return coordinator
+      .snapshot()
+      .sites.filter(({ site, status }) => status !== "asleep" && connections.at(site)?.sockets.coordination)
+      .map(({ site }) => site);
+  }
+
   const attendance = createAttendance({
     ...{ connections, coordinator, edge, onChange, timing: clock },
     faults: () => state().faults,
@@ -168,16 +177,8 @@ export function createPod(options: PodOptions): Pod {
     losses: evidence.losses,
     act: evidence.act,
     isAtWork: () => isAtWork(sources()),
-    hasCaughtUp(wallMs) {
-      // One that is busy merging may be late with its heartbeat.
-      const there = coordinator
-        .snapshot()
-        .sites.filter(({ status }) => status === "alive" || status === "suspect");
-      return evidence.hasCaughtUp(
-        there.map(({ site }) => site),
-        wallMs - openedAtMs,
-      );
-    },
+    awake,
+    hasCaughtUp: (wallMs) => evidence.hasCaughtUp(awake(), wallMs - openedAtMs),
     picture() {
       const picture = pictureOf({ ...sources(), ...evidence.read() });
       const old = hintsAboutOldTabs(connections.all());

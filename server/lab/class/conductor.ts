@@ -67,7 +67,7 @@ const measureMs = 1_000;
  */
 const settledMs = 10_000;
 /** So long a result waits for sites that are still merging: what stands halfway through is no result. */
-const mergedByMs = 8_000;
+const mergedByMs = 12_000;
 
 /**
  * `lib/lesson` decides what happens, this makes it so. Its events are in the lab's log, so that a server that
@@ -78,7 +78,11 @@ export function createConductor(options: ConductorOptions): Conductor {
   let measuredAt = Number.NEGATIVE_INFINITY;
   let isClosed = false;
   /** What the cities said of the key that the class's own function merges, and in which round that was. */
-  let merged: { readonly round: number; readonly told: ReturnType<typeof mergedOf> } | null = null;
+  let merged: {
+    readonly round: number;
+    readonly told: ReturnType<typeof mergedOf>;
+    readonly stands: boolean;
+  } | null = null;
   /** One command after the other, whoever gave it. */
   let doing: Promise<void> = Promise.resolve();
   let cancel = clock.after(tickMs, tick);
@@ -165,7 +169,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     const [pod] = options.pods();
     const act = lesson.acts[run?.index ?? -1];
     if (run?.step !== "explain" || act === undefined || pod === undefined) return;
-    if (isSettled(run) || isMerging(act, run, pod)) return;
+    if (isSettled(act, run) || isMerging(act, run, pod)) return;
     measuredAt = clock.now();
     if (act.runs === undefined) measure();
     // What the class's function made is the result: there is none before the cities have told.
@@ -175,8 +179,9 @@ export function createConductor(options: ConductorOptions): Conductor {
         .catch(options.onError);
   }
 
-  function isSettled({ step, sinceMs }: ActRun): boolean {
-    return step === "explain" && clock.wall() - sinceMs > settledMs;
+  function isSettled({ id }: Act, { step, sinceMs, round }: ActRun): boolean {
+    const hasResult = running().way.results[id]?.round === round;
+    return step === "explain" && clock.wall() - sinceMs > settledMs + (hasResult ? 0 : mergedByMs);
   }
 
   function isMerging({ heal }: Act, { sinceMs }: ActRun, pod: Pod): boolean {
@@ -197,7 +202,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     const [pod] = options.pods();
     const act = lesson.acts[way.run?.index ?? -1];
     if (way.run === null || act === undefined || pod === undefined) return;
-    if (isSettled(way.run)) return;
+    if (isSettled(act, way.run)) return;
     const { round } = way.run;
     const result = {
       ...actResultOf(act, pod, podOf(log.state(), pod.id).cluster),
@@ -210,9 +215,12 @@ export function createConductor(options: ConductorOptions): Conductor {
 
   /** Asks the cities for the merged value until all agree on one. That one stands, whatever is written afterwards. */
   async function askMerged(act: Act, pod: Pod, round: number): Promise<void> {
-    if (merged?.round === round && merged.told?.isAgreed === true) return;
+    const stands = () => merged?.round === round && merged.stands;
+    if (stands()) return;
     const found = await inspectSites(pod, podOf(log.state(), pod.id).sites);
-    merged = { round, told: mergedOf(found, taskOf(act).key, pod.act().takenOut) };
+    if (stands()) return;
+    const told = mergedOf(found, taskOf(act).key, pod.act().takenOut);
+    merged = { round, told, stands: told?.isAgreed === true && found.length >= pod.awake().length };
   }
 
   /** A bot that stands in for a student is not that student. */
