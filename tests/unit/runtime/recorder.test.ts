@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { clockRowSchema, rowTextSchema } from "../../../lib/protocol/clock-row";
 import type { OpId } from "../../../lib/protocol/ids";
 import { limits } from "../../../lib/protocol/limits";
 import { type TraceEvent, traceEventSchema } from "../../../lib/protocol/trace";
@@ -192,4 +193,15 @@ test("every batch fits a frame, and one event too large for any does not block t
   }
   expect(shipped.flat().map(({ e }) => e)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11]);
   expect(shipped.flat()[0]).toMatchObject({ kind: "note" });
+});
+
+test("no clock that a peer may tell makes the server refuse this site's trace", () => {
+  const taken = [10 ** 15 - 1, 10 ** 15, Number.MAX_SAFE_INTEGER]
+    .map((count) => new Array<number>(limits.sitesPerPod).fill(count))
+    .filter((row) => clockRowSchema.safeParse(row).success);
+  const { recorder, timing, rows } = createRig();
+  for (const row of taken)
+    recorder.received(pune, { type: "stale", epoch: 1 }, { vc: {}, row, hlc: { l: 0, c: 0 } });
+  timing.advance(shipEveryMs);
+  expect(rows.map((row) => rowTextSchema.safeParse(row).success)).toEqual([true]);
 });
