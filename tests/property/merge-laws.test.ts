@@ -234,3 +234,14 @@ test("[M19] what all rules agree on is what each would hold by itself", () => {
   );
   expect(agreed).toBeGreaterThan(100);
 });
+
+test("[M8] a version that comes after two that have read it is their common past, though they were merged without it", () => {
+  const pod = newPod(undefined, functions);
+  const written = (site: number, op: WriteOperation, read: "nothing" | "elsewhere") =>
+    digests(perform(pod, { do: "write", site, op, wall: 0, served: "lww", read }).store);
+  written(2, { f: "insert", key: "a", at: 0, text: "é" }, "nothing");
+  written(1, { f: "delete", key: "a" }, "elsewhere");
+  written(1, { f: "put", key: "a", value: "x" }, "elsewhere");
+  for (const to of pod) for (const from of pod) repair(from, to);
+  expect(pod.map(({ store }) => store.read("app", "a").value)).toEqual(new Array(3).fill('[null,"x",null]'));
+});

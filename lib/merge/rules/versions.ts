@@ -56,6 +56,8 @@ type Row = readonly number[];
 
 type Cell = {
   readonly streams: Map<string, number>;
+  /** What any of its versions has read. */
+  readonly read: number[];
   /** In the order of their clocks: whoever has read another comes after it. */
   all: readonly Numbered[];
   names: Set<string>;
@@ -73,7 +75,7 @@ type Cell = {
 
 const newCell = (): Cell => ({
   ...{ all: [], names: new Set(), heads: null, within: null, base: null, program: "", made: new Map() },
-  streams: new Map(),
+  ...{ streams: new Map(), read: [] },
 });
 
 function numbered({ streams }: Cell, { value, write, context }: Version): Numbered {
@@ -101,7 +103,11 @@ export function createVersions(): Versions {
       cell.names.add(name);
       cell.heads = null;
       if (isAmong(cell.within?.seen, version.write)) cell.within = null;
-      cell.all = withInOrder(cell.all, numbered(cell, version), byClock);
+      const kept = numbered(cell, version);
+      // It comes after one that has read it: what was merged meanwhile had another past.
+      if (isIn(cell.read, kept)) cell.made.clear();
+      raiseRow(cell.read, kept.read);
+      cell.all = withInOrder(cell.all, kept, byClock);
     },
     show(key, program) {
       const cell = cells.get(key);
