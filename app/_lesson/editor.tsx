@@ -226,8 +226,14 @@ function useKept(id: string, lesson: Mended["lesson"], isChanged: boolean) {
   useEffect(() => {
     if (!isChanged) return;
     timer.current = setTimeout(keep, keepAfterMs);
-    return () => clearTimeout(timer.current);
-  }, [keep, isChanged]);
+    // The pause must not cost the last change.
+    const onLeaving = () => keepLesson({ id, lesson });
+    window.addEventListener("pagehide", onLeaving);
+    return () => {
+      clearTimeout(timer.current);
+      window.removeEventListener("pagehide", onLeaving);
+    };
+  }, [id, lesson, keep, isChanged]);
 
   function keepNow(): void {
     clearTimeout(timer.current);
