@@ -6,6 +6,7 @@ import firstStories from "../../lib/exercise/first-stories.json";
 import { people } from "../../lib/exercise/people";
 import { must } from "../../lib/kernel/assert";
 import { openForRules } from "../../lib/sandbox/for-rules";
+import { cities } from "../../lib/scenario/cities";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 import { judgeStory, playStory, smallestStory } from "../../lib/tools/exercise";
@@ -71,4 +72,20 @@ test("the smallest story is short, and still goes wrong", () => {
   if (!plan.ok) throw new Error(plan.error.expected);
   const ends = Object.values(runPlan(plan.value).report.final).map(({ keys }) => keys.it);
   expect(ends).toEqual(ends.map(() => merges[0]?.result));
+});
+
+test("[E184] a function counts every like once among six cities, though nobody has asked for causal delivery", () => {
+  const sites = cities.slice(0, 6).map(({ id }) => id);
+  const code = "function merge(a, b, before) { return a + b - before; }";
+  const plan = planOf({
+    ...{ name: "Likes", seed: 1, sites, durationMs: 15_000 },
+    network: { delayMs: "geographic", jitterMs: 30, lossPct: 2 },
+    cluster: { mode: "active-active", merge: "app", app: { rules: [{ key: "likes", rule: "code", code }] } },
+    traffic: sites.map((site, n) => ({
+      ...{ session: `${site}.1`, site, everyMs: 900 + 37 * n, mix: { increment: 1 }, keys: ["likes"] },
+    })),
+  });
+  if (!plan.ok) throw new Error(plan.error.expected);
+  const { final, ledger } = runPlan(plan.value, { detail: "outline" }).report;
+  expect(Object.values(final).map(({ keys }) => keys.likes)).toEqual(sites.map(() => ledger.ackedWrites));
 });
