@@ -1,4 +1,4 @@
-import { hasMergeCalls, provideMergeCalls } from "../merge/rules/merge-function";
+import { hasFunctions, hasMergeCalls, provideMergeCalls } from "../merge/rules/merge-function";
 import type { AppRule } from "../protocol/cluster";
 
 /** Set where a page is one file: the sandbox would be in there once for each Worker, and is larger than all the rest. */
@@ -6,7 +6,7 @@ declare const FAULTLINE_WITHOUT_SANDBOX: true | undefined;
 
 /** Whoever runs a cluster waits for this first: its functions cannot be called before, and most clusters have none. */
 export async function openForRules(rules: readonly AppRule[] = []): Promise<void> {
-  if (rules.some(({ rule }) => rule === "code")) await openMergeCalls();
+  if (hasFunctions(rules)) await openMergeCalls();
 }
 
 /** For hosts whose cluster may get a merge function while it runs. */

@@ -40,7 +40,7 @@ async function makeReport(store: LabStore, lab: Lab, pod: Pod, more: object): Pr
   const [report] = await Promise.all([answer, tellAll()]);
   return report;
 
-  /** The trace goes there as it was stored: to read it here would hold up every heartbeat. */
+  /** The trace goes there as text: to read it here would hold up every heartbeat. */
   async function tellAll(): Promise<void> {
     const members = podOf(lab.state(), pod.id).sites;
     const sites = await inspectSites(pod, members);

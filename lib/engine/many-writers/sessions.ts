@@ -1,5 +1,6 @@
 import { covers, mergeVectors } from "../../clock/vector";
 import { unreachable } from "../../kernel/assert";
+import { hasFunctions } from "../../merge/rules/merge-function";
 import type { Cluster } from "../../protocol/cluster";
 import type { SiteId } from "../../protocol/ids";
 import type { SessionMark } from "../../protocol/operation";
@@ -139,5 +140,5 @@ export function createSessions(site: Site, held: Held): Sessions {
 
 /** A city that merged with a `before` that had not arrived would write upon the result, and be wrong for good. */
 function isCausal({ causal, merge, app }: Cluster): boolean {
-  return causal || (merge === "app" && app.rules.some(({ rule }) => rule === "code"));
+  return causal || (merge === "app" && hasFunctions(app.rules));
 }

@@ -48,7 +48,7 @@ export function callsOf(versions: readonly Version[], program: string): readonly
 
 /**
  * A version with its streams by their numbers in the cell. Each merge of two heads goes through all versions: by names,
- * with forty cities, that was five sixths of all that a city did.
+ * with forty cities, that was 70 % of all that a city did.
  */
 type Numbered = Version & { readonly name: string; readonly stream: number; readonly read: Row };
 /** How far each stream is read; -1 or absent for not at all. */

@@ -1,10 +1,10 @@
-import type { Timing } from "../../../lib/net/timing";
 import type { OpId, SiteId } from "../../../lib/protocol/ids";
 import type { SiteMessage } from "../../../lib/protocol/site/message";
 import type { View } from "../../../lib/protocol/view";
 import { byteCodec } from "../../../lib/runtime/codec";
 import { createRecorder, type Recorder } from "../../../lib/runtime/recorder";
 import type { ShippingOptions } from "../../../lib/runtime/shipping";
+import { createServerClock } from "../../../server/clock";
 
 /** The leader of each class writes this often, and everybody copies it. */
 export const writeEveryMs = 500;
@@ -15,13 +15,7 @@ export type Copying = Pick<Recorder, "stored" | "close"> & {
   readonly goOn: (view: View) => void;
 };
 
-const timing: Timing = {
-  now: () => performance.now(),
-  after(ms, run) {
-    const timer = setTimeout(run, ms);
-    return () => clearTimeout(timer);
-  },
-};
+const timing = createServerClock();
 
 /** The recorder is that of every tab, so the trace has its true size. */
 export function createCopying(
