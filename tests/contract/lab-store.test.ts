@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Redis } from "ioredis";
 import { afterAll, afterEach, describe, expect, test } from "vitest";
-import type { LabCode, PodId } from "../../lib/protocol/ids";
+import type { LabCode, PodId, SiteId } from "../../lib/protocol/ids";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import type { LabEvent } from "../../server/lab/events";
 import { chunkOf, type LabStore, traceLines } from "../../server/store/lab-store";
@@ -104,6 +104,19 @@ describe.each(Object.entries(implementations))("a lab store: %s", (name, openSto
     await store.appendTrace(lab, pod2, [chunkOf([note("mumbai", 40)])]);
     expect(await eventsOf(store)).toEqual([...events.slice(0, 3), note("pune", 7), ...events.slice(3)]);
     expect(await store.traceSummary(lab, pod)).toEqual({ events: 6, lastE: { mumbai: 5, pune: 7 } });
+    await store.close();
+  });
+
+  test("lines that are kept with a row are read with their vector clock, beside those that have their own", async () => {
+    const { store } = await openStore();
+    const stamp = '"atMs":2,"errMs":0,"wallMs":2,"hlc":[2,0],"kind":"note","text":"t"';
+    const line = (e: number, vc: string) => `{"site":"pune","e":${e},"vc":${vc},${stamp}}`;
+    const lines = `${line(1, '{"pune":1}')}\n${line(2, "{}")}\t7,0,2\n`;
+    await store.appendTrace(lab, pod, [{ site: "pune", lastE: 2, events: 2, lines }]);
+    const read: string[] = [];
+    for await (const page of traceLines(store, lab, pod, ["mumbai", "lima", "pune"] as SiteId[]))
+      read.push(page);
+    expect(read).toEqual([`${line(1, '{"pune":1}')}\n${line(2, '{"mumbai":7,"pune":2}')}\n`]);
     await store.close();
   });
 
