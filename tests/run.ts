@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from "node:fs";
 import { constants, setPriority, tmpdir } from "node:os";
 import { join, relative } from "node:path";
+import { stripVTControlCharacters } from "node:util";
 import { print } from "../lib/tools/print";
 import { ensureChromium, ensureFirefox, ensureHeadlessShell } from "./ensure-browsers";
 import { ensureServers } from "./ensure-servers";
@@ -85,11 +86,20 @@ function vitest(name: string, ...args: string[]): Step {
         .flatMap(({ name: path, assertionResults }) => {
           const failed = assertionResults.filter((test) => test.status === "failed");
           const file = relative(".", path);
-          return failed.length === 0 ? [file] : failed.map((test) => `${file} › ${test.fullName}`);
+          return failed.length === 0
+            ? [file]
+            : failed.map((test) => told(`${file} › ${test.fullName}`, test.failureMessages[0]));
         });
       return { passed: numPassedTests, failures };
     },
   );
+}
+
+/** A failure with the beginning of its reason, for whoever has only the end of a log. */
+function told(name: string, reason = ""): string {
+  return `${name}\n${stripVTControlCharacters(reason)
+    .replaceAll(/\n\s*\n/g, "\n")
+    .slice(0, 900)}`;
 }
 
 /** Only what is read of the reports. */
@@ -98,7 +108,11 @@ type VitestReport = {
   readonly testResults: readonly {
     readonly name: string;
     readonly status: string;
-    readonly assertionResults: readonly { readonly fullName: string; readonly status: string }[];
+    readonly assertionResults: readonly {
+      readonly fullName: string;
+      readonly status: string;
+      readonly failureMessages: readonly string[];
+    }[];
   }[];
 };
 type Stories = {
@@ -106,7 +120,10 @@ type Stories = {
   readonly specs: readonly {
     readonly file: string;
     readonly title: string;
-    readonly tests: readonly { readonly status: string }[];
+    readonly tests: readonly {
+      readonly status: string;
+      readonly results: readonly { readonly errors: readonly { readonly message: string }[] }[];
+    }[];
   }[];
 };
 type PlaywrightReport = {
@@ -117,7 +134,12 @@ type PlaywrightReport = {
 /** One that passed only when it was tried again has failed too. */
 function failedStories({ suites = [], specs }: Stories): string[] {
   const failed = specs.filter(({ tests }) => tests.some(({ status }) => /unexpected|flaky/.test(status)));
-  return [...failed.map(({ file, title }) => `${file} › ${title}`), ...suites.flatMap(failedStories)];
+  return [
+    ...failed.map(({ file, title, tests }) =>
+      told(`${file} › ${title}`, tests[0]?.results[0]?.errors[0]?.message),
+    ),
+    ...suites.flatMap(failedStories),
+  ];
 }
 
 function playwright(name: string, ...more: string[]): Step {
