@@ -4,6 +4,7 @@ import { clusterWith } from "../../lib/exercise/cluster";
 import { exercises } from "../../lib/exercise/exercises";
 import { people } from "../../lib/exercise/people";
 import { must } from "../../lib/kernel/assert";
+import { leaderDies } from "../../lib/lesson/bundled/one-or-two";
 import { accidents } from "../../lib/protocol/lab/lesson";
 import { openForRules } from "../../lib/sandbox/for-rules";
 import { judgeStory } from "../../lib/tools/exercise";
@@ -19,11 +20,30 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => firefox.close());
 
+/**
+ * The act breaks nothing by itself: a bundled one crashes its leader after some seconds, whether or not a slow browser
+ * has voted by then. Its system loses no saved vote, so no page about a loss takes the place of the button.
+ */
+const lesson = {
+  name: "The leader goes home",
+  minutes: 5,
+  acts: [
+    {
+      ...{ id: "goes-home", title: "The leader goes home", minutes: 5 },
+      cluster: { preset: "etcd-raft" },
+      task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
+      say: { predict: "Guess.", break: "Vote.", see: "Vote on.", explain: "Two of three are enough." },
+      predict: leaderDies.predict,
+      seeMs: 120_000,
+    },
+  ],
+};
+
 test("Firefox: a class is asked, votes, loses its leader with its tab, and votes on", async ({
   page,
   server,
 }) => {
-  const lab = await createLab(server, { lesson: "taster" });
+  const lab = await createLab(server, { lesson });
   const seats: FirefoxPage[] = [];
   for (let n = 0; n < 3; n += 1) seats.push(await firefox.open(`${server.origin}/lab/${lab.code}`));
   await page.goto(`${server.origin}/screen/${lab.code}`);
@@ -37,7 +57,6 @@ test("Firefox: a class is asked, votes, loses its leader with its tab, and votes
     await seat.press("A: Yes, saved is saved");
   }
   await expect(page.getByText("of 3 have answered")).toBeVisible();
-  await command(server, lab, { do: "stop" });
   await command(server, lab, { do: "next" });
   for (const seat of seats) {
     await expect.poll(() => heading(seat)).not.toContain("saved vote");
@@ -50,12 +69,12 @@ test("Firefox: a class is asked, votes, loses its leader with its tab, and votes
     const { pods } = (await answer.json()) as { pods: { primary: string | null }[] };
     return pods[0]?.primary ?? null;
   };
-  const leader = await primary();
-  await seats[sites.indexOf(leader)]?.close();
-  await expect.poll(primary, { timeout: 20_000 }).not.toBe(leader);
-  const other = seats[sites.findIndex((site) => site !== leader)];
-  if (other === undefined) throw new Error("no seat is left");
-  await voteUntilSaved(other);
+  let leader: string | null = null;
+  await expect.poll(async () => (leader = await primary())).not.toBeNull();
+  await must(seats[sites.indexOf(leader)], "the leader's tab").close();
+  const others = sites.filter((site) => site !== leader);
+  await expect.poll(async () => others.includes(await primary())).toBe(true);
+  await voteUntilSaved(must(seats[sites.indexOf(others[0])], "a tab that is left"));
 });
 
 /** A vote can stay without an answer, when a lease runs out on a busy machine: whoever sees that votes again. */

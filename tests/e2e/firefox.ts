@@ -24,6 +24,8 @@ const places = [
   "/Applications/Firefox.app/Contents/MacOS/firefox",
 ];
 
+const appearsByMs = 20_000;
+
 /** Runs in the page, so it may use nothing from here. */
 async function whenEnabled(button: Element): Promise<void> {
   while (button.matches(":disabled")) await new Promise((resolve) => setTimeout(resolve, 50));
@@ -59,18 +61,27 @@ export async function startFirefox(program: string): Promise<Firefox> {
     // A window each: the tabs behind another are hidden, and slow.
     const { context } = await ask("browsingContext.create", { type: "window" });
     await ask("browsingContext.navigate", { context, url, wait: "complete" });
-    return {
-      async read(expression) {
-        const asked = { expression, target: { context }, awaitPromise: true };
-        const { result, exceptionDetails } = await ask("script.evaluate", asked);
-        if (exceptionDetails !== undefined) throw new Error(JSON.stringify(exceptionDetails));
-        return (result as { value?: unknown }).value;
-      },
-      async press(name) {
-        const locator = { type: "accessibility", value: { role: "button", name } };
+    async function read(expression: string): Promise<unknown> {
+      const asked = { expression, target: { context }, awaitPromise: true };
+      const { result, exceptionDetails } = await ask("script.evaluate", asked);
+      if (exceptionDetails !== undefined) throw new Error(JSON.stringify(exceptionDetails));
+      return (result as { value?: unknown }).value;
+    }
+    /** Names come from the accessibility tree, which follows the page a moment later. */
+    async function buttonCalled(name: string): Promise<object> {
+      const locator = { type: "accessibility", value: { role: "button", name } };
+      const untilMs = Date.now() + appearsByMs;
+      do {
         const { nodes } = await ask("browsingContext.locateNodes", { context, locator });
-        const [element] = nodes as readonly { sharedId: string }[];
-        if (element === undefined) throw new Error(`no button “${name}”`);
+        const [element] = nodes as readonly object[];
+        if (element !== undefined) return element;
+      } while (Date.now() < untilMs);
+      throw new Error(`no button “${name}” on a page that reads: ${await read("document.body.innerText")}`);
+    }
+    return {
+      read,
+      async press(name) {
+        const element = await buttonCalled(name);
         await ask("script.callFunction", {
           ...{ functionDeclaration: String(whenEnabled), arguments: [element], target: { context } },
           awaitPromise: true,
