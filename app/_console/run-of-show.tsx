@@ -129,7 +129,7 @@ function TooFew({
   return (
     <div className="mt-3 flex items-center justify-between gap-3">
       <p role="status" className="text-muted">
-        Meant for {meantFor} cities. With fewer it may end otherwise.
+        Meant for {meantFor} cities.
       </p>
       <Button className="shrink-0" disabled={isFilling} onClick={() => void fill()}>
         {count > 0 ? `Add ${bots}` : "Take all in"}

@@ -22,9 +22,12 @@ export type Formation = {
   /** Cities that hold data; the first one leads where somebody does. Where a majority decides, those that vote come first. */
   readonly sites: readonly SiteId[];
   readonly customers: readonly { readonly site: SiteId; readonly servedBy: SiteId }[];
-  /** How many bots would make up the number of cities that the act is meant for. */
-  readonly missing: number;
 };
+
+/** How many cities take part, with data or as customers. */
+export function citiesIn({ sites, customers }: Formation): number {
+  return sites.length + customers.length;
+}
 
 /**
  * Who replicates and who is a customer of whom. The system limits the number: a single server is one city, a
@@ -57,7 +60,7 @@ export function formationOf(
     const servedBy = sites.includes(city.site) ? null : nearest(chosen, city);
     return servedBy === null ? [] : [{ site: city.site, servedBy: servedBy.site }];
   });
-  return ok({ cluster: cluster.value, sites, customers, missing: Math.max(0, (cities ?? 0) - here.length) });
+  return ok({ cluster: cluster.value, sites, customers });
 }
 
 /** An even number of voters survives no more than one voter less, so a class has odd ones unless an act wants it. */

@@ -1,5 +1,6 @@
 import type { SeatId } from "../protocol/ids";
 import type { ActPicture, LessonPicture, TeacherPicture } from "../protocol/lab/lesson";
+import { citiesIn } from "./formation";
 import { type Act, type Gate, type Lesson, languageOf } from "./schema";
 import type { ActRun, LessonState, Progress } from "./state";
 import { systemWords } from "./system-words";
@@ -75,7 +76,7 @@ export function teacherPicture(lesson: Lesson, state: LessonState): Omit<Teacher
     next: nextWords(lesson, state),
     counts: act === undefined ? [] : countsOf(act, state),
     ...(source !== null && { functions: [...functionsIn(state, source.id)] }),
-    ...(run?.step === "predict" && run.formation.missing > 0 && { meantFor: act?.cities }),
+    ...(run?.step === "predict" && citiesIn(run.formation) < (act?.cities ?? 0) && { meantFor: act?.cities }),
     isStopped: state.stoppedAtMs !== null,
   };
 }
