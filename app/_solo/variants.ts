@@ -1,5 +1,5 @@
 import { systemWords } from "@/lib/lesson/system-words";
-import type { Cluster, ClusterPatch } from "@/lib/protocol/cluster";
+import { type Cluster, type ClusterPatch, isFunction } from "@/lib/protocol/cluster";
 import { capital } from "@/lib/protocol/words";
 import { planOf } from "@/lib/scenario/plan";
 import { presetOf } from "@/lib/scenario/preset-of";
@@ -55,7 +55,7 @@ export function changesOf(scenario: Script, mine: string | null): readonly Chang
 /** True where somebody has written how this run merges: in its cluster from the start, or as a change later on. */
 function hasFunction({ cluster, timeline = [] }: Script): boolean {
   const clusters = [cluster, ...timeline.map((deed) => (deed.do === "configure" ? deed.cluster : undefined))];
-  return clusters.some((each) => each?.app?.rules.some(({ rule }) => rule === "code"));
+  return clusters.some((each) => each?.app?.rules.some(isFunction));
 }
 
 /** A function of one's own stands before the systems that others have built. */

@@ -1,4 +1,4 @@
-import type { Cluster } from "@/lib/protocol/cluster";
+import { type Cluster, isMergedByFunction } from "@/lib/protocol/cluster";
 import { count, one, type Phrase, type Sentence, type Subject, time } from "./phrase";
 import { route, session } from "./shared-phrases";
 
@@ -99,6 +99,11 @@ export function activeActive({ cluster }: Subject): readonly Sentence[] {
   ];
 }
 
+const delivery = one("When does a write take effect elsewhere?", [
+  ["as it arrives", { causal: false }],
+  ["after all that its author had seen", { causal: true }],
+]);
+
 /** What of many writers few classes change. */
 export function activeActiveFinePrint({ cluster }: Subject): readonly Sentence[] {
   const { merge, lww } = cluster;
@@ -115,14 +120,9 @@ export function activeActiveFinePrint({ cluster }: Subject): readonly Sentence[]
         ]
       : [],
     merge === "certify" ? [] : tombstones(cluster),
-    [
-      "A write takes effect ",
-      one("When does a write take effect elsewhere?", [
-        ["as it arrives", { causal: false }],
-        ["after all that its author had seen", { causal: true }],
-      ]),
-      ".",
-    ],
+    isMergedByFunction(cluster)
+      ? ["A write takes effect after all that its author had seen: your function needs that."]
+      : ["A write takes effect ", delivery, "."],
   ];
 }
 

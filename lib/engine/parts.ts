@@ -1,4 +1,4 @@
-import type { Cluster, ClusterMode } from "../protocol/cluster";
+import { type Cluster, type ClusterMode, isFunction } from "../protocol/cluster";
 import { isCertified } from "../protocol/deciders";
 import type { SelfDoubt } from "./deciding/self-doubt";
 import type { Mode, ModeKind } from "./mode";
@@ -58,7 +58,7 @@ export function modeKindOfRecord(record: JournalRecord): ModeKind | null {
 
 /** The parts that the sites of a cluster need. */
 export function partsOf(cluster: Cluster): PartsNeeded {
-  const hasFunctions = cluster.app.rules.some(({ rule }) => rule === "code");
+  const hasFunctions = cluster.app.rules.some(isFunction);
   return { modes: [modeKindOf(cluster)], deciders: deciderKindsOf(cluster), hasFunctions };
 }
 

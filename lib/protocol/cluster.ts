@@ -52,6 +52,11 @@ export const appRuleSchema = z
   );
 export type AppRule = z.infer<typeof appRuleSchema>;
 
+/** True for a rule that is a function which somebody wrote. */
+export function isFunction({ rule }: AppRule): boolean {
+  return rule === "code";
+}
+
 /** The axes of one cluster. A mode is a row of these, not a code path. */
 export const clusterSchema = z.strictObject({
   mode: z.enum(["single", "active-passive", "active-active", "quorum", "consensus"]),
@@ -211,3 +216,11 @@ export const clusterPatchSchema = z.extend(z.partial(clusterSchema), {
   repair: z.optional(z.partial(clusterSchema.shape.repair)),
 });
 export type ClusterPatch = z.infer<typeof clusterPatchSchema>;
+
+/**
+ * True where a function of the application merges. Delivery is causal there whatever the axis says: a city that merged
+ * with a `before` that had not arrived would write upon the result, and be wrong for good.
+ */
+export function isMergedByFunction({ merge, app }: Pick<Cluster, "merge" | "app">): boolean {
+  return merge === "app" && app.rules.some(isFunction);
+}

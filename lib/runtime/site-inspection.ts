@@ -2,7 +2,7 @@ import type { EngineSnapshot } from "../engine/types";
 import { besideOf } from "../history/evidence";
 import { jsonBytes } from "../kernel/json";
 import { ruleFor } from "../merge/rules/app";
-import type { MergeRule } from "../protocol/cluster";
+import { isFunction, isMergedByFunction, type MergeRule } from "../protocol/cluster";
 import type { SiteInspection } from "../protocol/lab/wire";
 import { limits } from "../protocol/limits";
 import type { FinalState } from "../protocol/report";
@@ -22,9 +22,8 @@ export function inspectionOf(engine: EngineSnapshot | null): SiteInspection {
 }
 
 function underOthers({ view, merges }: EngineSnapshot): Pick<NonNullable<SiteInspection>, "under"> {
-  const { merge, app } = view?.cluster ?? {};
-  const merged = merge === "app" ? (app?.rules ?? []).filter(({ rule }) => rule === "code") : [];
-  if (merged.length === 0) return {};
+  if (view === null || !isMergedByFunction(view.cluster)) return {};
+  const merged = view.cluster.app.rules.filter(isFunction);
   const valuesOf = (rule: MergeRule) => {
     const values = Object.entries(merges[rule] ?? {}).filter(([key]) => ruleFor(merged, key, null) !== null);
     return Object.fromEntries(values) as FinalState["keys"];

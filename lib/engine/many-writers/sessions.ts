@@ -1,7 +1,6 @@
 import { covers, mergeVectors } from "../../clock/vector";
 import { unreachable } from "../../kernel/assert";
-import { hasFunctions } from "../../merge/rules/merge-function";
-import type { Cluster } from "../../protocol/cluster";
+import { isMergedByFunction } from "../../protocol/cluster";
 import type { SiteId } from "../../protocol/ids";
 import type { SessionMark } from "../../protocol/operation";
 import type { Vector } from "../../protocol/vector";
@@ -130,15 +129,11 @@ export function createSessions(site: Site, held: Held): Sessions {
       }
     },
     depsOf(request) {
-      if (site.view !== null && isCausal(site.view.cluster)) return held.store.seen();
+      const cluster = site.view?.cluster;
+      if (cluster !== undefined && (cluster.causal || isMergedByFunction(cluster))) return held.store.seen();
       const need = needOf(request);
       return Object.keys(need).length === 0 ? null : need;
     },
     mark: (seen) => (isAsked() ? { mark: { generation: site.generation, seen: seen() } } : {}),
   };
-}
-
-/** A city that merged with a `before` that had not arrived would write upon the result, and be wrong for good. */
-function isCausal({ causal, merge, app }: Cluster): boolean {
-  return causal || (merge === "app" && hasFunctions(app.rules));
 }

@@ -1,6 +1,5 @@
 import { type Json, jsonBytes } from "../../kernel/json";
 import { err, ok, type Result } from "../../kernel/result";
-import type { AppRule } from "../../protocol/cluster";
 import { limits } from "../../protocol/limits";
 import type { DataType, TypedValue } from "../../protocol/site/replicated-op";
 import { setOf } from "../typed-value";
@@ -24,11 +23,6 @@ export function provideMergeCalls(call: CallMerge): void {
 }
 export function hasMergeCalls(): boolean {
   return callMerge !== null;
-}
-
-/** True where one of an application's rules is a function that somebody wrote. */
-export function hasFunctions(rules: readonly AppRule[]): boolean {
-  return rules.some(({ rule }) => rule === "code");
 }
 
 const empty: Readonly<Record<DataType, Json>> = { register: null, counter: 0, set: [], record: {}, text: "" };

@@ -103,3 +103,15 @@ test("that last write wins loses votes with nothing broken stands among what it 
   expect(first("yjs")).toEqual({ text: "A saved vote survives, if its city does", isKept: true });
   expect(first("etcd-raft")?.text).toBe("A saved vote survives");
 });
+
+test("where a function merges, the workbench says that delivery is causal and offers no other", () => {
+  const rules = [{ key: "*", rule: "code", code: "function merge(a) { return a; }" }] as const;
+  const said = (merge: Cluster["merge"]) => {
+    const cluster = { ...plainOf["active-active"], merge, app: { rules: [...rules] } };
+    return readAloud({ cluster, sites })
+      .finePrint.map((sentence) => aloud(cluster, sentence))
+      .join(" ");
+  };
+  expect(said("app")).toContain("takes effect after all that its author had seen");
+  expect(said("lww")).toContain("takes effect as it arrives");
+});
