@@ -1,11 +1,14 @@
 import type { Browser, Page } from "@playwright/test";
+import { must } from "../../lib/kernel/assert";
 import { createLab, type LabServer, startLabServer } from "../e2e/lab-server";
 import { meshed, openClass, primaryOf, type Tab } from "../e2e/tabs";
 import { type BenchPages, serveBenchPages } from "./bench-pages";
 import { peer } from "./goals";
 import { launch } from "./launch";
-import { emit, quantile, ratio, round } from "./line";
+import { emit, quantile, round } from "./line";
 
+/** A machine's pace drifts by a fifth within a minute: a ratio is the median of so many pairs. */
+const rounds = 3;
 const roundTrips = 300;
 const warmRoundTrips = 1_000;
 const writes = 10_000;
@@ -32,6 +35,8 @@ type Echo = {
   measureCommits: (n: number, bytes: number) => Promise<number[]>;
 };
 type BenchWindow = { faultline: Script; stock: Stock; echo: Echo };
+
+const median = (samples: readonly number[]) => must(quantile(samples, 0.5), "a sample");
 
 /** Sequential acknowledged writes in the primary's tab; ms from the call to its answer. */
 function sequential(page: Page, count: number): Promise<number[]> {
@@ -127,13 +132,13 @@ function measure(page: Page, what: "measure" | "measureCommits" | "measureDurabl
 
 /** Medians of what nobody can be faster than, in ms. */
 async function floors(pages: BenchPages, browser: Browser) {
-  const plain = await echoPair(pages, browser, "serve");
-  const trip = quantile(await measure(plain, "measure"), 0.5);
-  const commit = quantile(await measure(plain, "measureCommits"), 0.5);
-  await plain.context().close();
   const durable = await echoPair(pages, browser, "serveDurably");
-  const twoDisks = quantile(await measure(durable, "measureDurable"), 0.5);
+  const twoDisks = median(await measure(durable, "measureDurable"));
   await durable.context().close();
+  const plain = await echoPair(pages, browser, "serve");
+  const trip = median(await measure(plain, "measure"));
+  const commit = median(await measure(plain, "measureCommits"));
+  await plain.context().close();
   return { trip, commit, twoDisks };
 }
 
@@ -180,6 +185,72 @@ async function productThroughput(server: LabServer, browser: Browser, preset: st
   return perSecond;
 }
 
+async function productRoundTrip(server: LabServer, browser: Browser): Promise<number> {
+  const { from } = await productPair(server, browser, "postgres-sync");
+  await sequential(from.page, warmRoundTrips);
+  const samples = await sequential(from.page, roundTrips);
+  await from.page.context().close();
+  return median(samples);
+}
+
+/** One of everything, each right beside what it is held against. */
+async function measureRound(server: LabServer, pages: BenchPages, browser: Browser) {
+  const ours = await productRoundTrip(server, browser);
+  const bare = await floors(pages, browser);
+  const lww = await productThroughput(server, browser, "dynamodb-global-tables");
+  const stock = await stockThroughput(pages, browser);
+  const crdt = await productThroughput(server, browser, "yjs");
+  return { ours, ...bare, lww, stock, crdt };
+}
+type Round = Awaited<ReturnType<typeof measureRound>>;
+type Figure = (round: Round) => number;
+
+function report(all: readonly Round[]): void {
+  const usual = (figure: Figure, digits: number) => round(median(all.map(figure)), digits);
+  const paired = (value: Figure, baseline: Figure, digits: number) => ({
+    value: usual(value, digits),
+    baseline: usual(baseline, digits),
+    ratio: usual((each) => value(each) / baseline(each), 3),
+  });
+  const trips = { bench: "replicate", unit: "ms", n: rounds * roundTrips } as const;
+  emit({
+    ...trips,
+    metric: "write-and-acknowledge round trip, two disks, p50",
+    ...paired(
+      ({ ours }) => ours,
+      ({ trip, commit }) => 1.5 * trip + commit,
+      2,
+    ),
+    notes: `baseline = 1.5 x bare data channel echo (${usual(({ trip }) => trip, 2)} ms) + bare IndexedDB commit (${usual(({ commit }) => commit, 2)} ms)`,
+  });
+  emit({
+    ...trips,
+    metric: "write-and-acknowledge round trip beside bare pages that do the same",
+    ...paired(
+      ({ ours }) => ours,
+      ({ twoDisks }) => twoDisks,
+      2,
+    ),
+    notes:
+      "baseline: a commit here, and meanwhile a message, a commit there and an answer, with no product at all",
+  });
+  const floods = { bench: "replicate", unit: "ops/s", n: rounds * writes } as const;
+  for (const rule of ["lww", "crdt"] as const) {
+    emit({ ...floods, metric: `acknowledged writes, ${rule}`, value: usual((each) => each[rule].acked, 0) });
+    emit({
+      ...floods,
+      metric: `writes visible in the other tab, ${rule}`,
+      ...paired(
+        (each) => each[rule].replicated,
+        ({ stock }) => stock,
+        0,
+      ),
+      peer: peer("y-webrtc"),
+      notes: "baseline: stock, one transaction a write, no journal",
+    });
+  }
+}
+
 export async function benchReplicate(): Promise<void> {
   const [server, pages, browser] = [
     await startLabServer(),
@@ -187,51 +258,9 @@ export async function benchReplicate(): Promise<void> {
     await launch(),
   ];
   try {
-    const pair = await productPair(server, browser, "postgres-sync");
-    await sequential(pair.from.page, warmRoundTrips);
-    const ours = quantile(await sequential(pair.from.page, roundTrips), 0.5);
-    await pair.from.page.context().close();
-    const { trip, commit, twoDisks } = await floors(pages, browser);
-    const limit = trip === null || commit === null ? null : 1.5 * trip + commit;
-    emit({
-      bench: "replicate",
-      metric: "write-and-acknowledge round trip, two disks, p50",
-      value: round(ours, 2),
-      unit: "ms",
-      baseline: round(limit, 2),
-      ratio: ratio(ours, limit),
-      n: roundTrips,
-      notes: `baseline = 1.5 x bare data channel echo (${round(trip, 2)} ms) + bare IndexedDB commit (${round(commit, 2)} ms)`,
-    });
-    emit({
-      bench: "replicate",
-      metric: "write-and-acknowledge round trip beside bare pages that do the same",
-      value: round(ours, 2),
-      unit: "ms",
-      baseline: round(twoDisks, 2),
-      ratio: ratio(ours, twoDisks),
-      n: roundTrips,
-      notes:
-        "baseline: a commit here, and meanwhile a message, a commit there and an answer, with no product at all",
-    });
-    const stock = await stockThroughput(pages, browser);
-    for (const [rule, preset] of [
-      ["lww", "dynamodb-global-tables"],
-      ["crdt", "yjs"],
-    ] as const) {
-      const { acked, replicated } = await productThroughput(server, browser, preset);
-      const common = { bench: "replicate", unit: "ops/s", n: writes } as const;
-      emit({ ...common, metric: `acknowledged writes, ${rule}`, value: round(acked, 0) });
-      emit({
-        ...common,
-        metric: `writes visible in the other tab, ${rule}`,
-        value: round(replicated, 0),
-        baseline: round(stock, 0),
-        ratio: ratio(replicated, stock),
-        peer: peer("y-webrtc"),
-        notes: "baseline: stock, one transaction a write, no journal",
-      });
-    }
+    const all: Round[] = [];
+    while (all.length < rounds) all.push(await measureRound(server, pages, browser));
+    report(all);
   } finally {
     await browser.close();
     await pages.close();
