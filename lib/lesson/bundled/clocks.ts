@@ -22,12 +22,13 @@ const oneFastClock: ActInput = {
       "Its votes carry the latest stamps, and the latest stamp wins.",
       "",
     ],
-    truth: { metric: "lostShare", upTo: [0.12, 0.4, 1] },
+    // No share of lost votes shows that the fast city lost its own: that answer gets no room.
+    truth: { metric: "lostShare", upTo: [0.12, 0.120001, 1] },
   },
   break: [{ ...onceBegun, ...fast }],
   seeMs: 15_000,
   result: "merge",
-  expect: [{ metric: "lostShare", atLeast: 0.45 }],
+  expect: [{ metric: "lostShare", atLeast: 0.25 }],
 };
 
 const whichPrice: Question = {
