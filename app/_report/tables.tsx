@@ -30,6 +30,7 @@ export function ActsTable({ acts, cities }: Pick<ClassReport, "acts" | "cities">
             <Expected act={act} />
             <span>
               <b className="font-strong tracking-[-0.02em]">{happened(act, nameOf)}</b>
+              {result.isTooShort && <span className="text-muted"> Stopped early.</span>}
               {isOneTotal(act) && <span className="text-muted"> With a row per vote none is lost.</span>}
             </span>
             {right !== null && all > 0 && <Right right={right} all={all} />}

@@ -154,6 +154,8 @@ function Expected({
 }) {
   const answers = lab.lesson?.act?.question?.answers;
   const { expected, result } = act;
+  if (result?.isTooShort === true)
+    return <p className="min-w-0 flex-1 text-muted">Stopped too early to tell who was right.</p>;
   if (expected === null || answers === undefined) return null;
   const largest = Math.max(1, ...expected);
   const isFull = answers.length > 3;

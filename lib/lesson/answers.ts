@@ -1,6 +1,7 @@
 import type { ActResult } from "../protocol/lab/lesson";
 import type { Measures } from "../protocol/lab/measures";
-import type { Prediction } from "./schema";
+import type { Act, Prediction } from "./schema";
+import type { ActRun } from "./state";
 
 /** Which answer was true: the first whose bound the measured number keeps to. Null where nothing was measured. */
 export function truthOf({ truth }: Prediction, measures: Measures): number | null {
@@ -8,6 +9,36 @@ export function truthOf({ truth }: Prediction, measures: Measures): number | nul
   if (measured === null) return null;
   const answer = truth.upTo.findIndex((bound) => measured <= bound);
   return answer === -1 ? null : answer;
+}
+
+/** The answers that an act's own promises allow; all where it promises nothing about the number that it asks for. */
+export function promisedAnswers({ predict, expect }: Pick<Act, "predict" | "expect">): readonly number[] {
+  if (predict === null) return [];
+  const { metric, upTo } = predict.truth;
+  const promises = expect.flatMap((each) => ("metric" in each && each.metric === metric ? [each] : []));
+  return upTo.flatMap((bound, answer) => {
+    const above = upTo[answer - 1] ?? -Infinity;
+    const isAllowed = promises.every(
+      ({ atLeast, atMost, equals }) =>
+        (equals ?? atLeast ?? -Infinity) <= bound && (equals ?? atMost ?? Infinity) > above,
+    );
+    return isAllowed ? [answer] : [];
+  });
+}
+
+/**
+ * Which answer a class is told was true. An act that its teacher has cut short cannot refute its lesson: a server that
+ * was started again after two seconds does not show that "another takes over".
+ */
+export function verdictOf(
+  act: Pick<Act, "predict" | "expect">,
+  { step, hurried }: Pick<ActRun, "step" | "hurried">,
+  measures: Measures,
+): Pick<ActResult, "truth" | "isTooShort"> {
+  const truth = act.predict && truthOf(act.predict, measures);
+  const isWhole = step === "explain" && hurried === null;
+  const isEarned = truth === null || isWhole || promisedAnswers(act).includes(truth);
+  return isEarned ? { truth } : { truth: null, isTooShort: true };
 }
 
 /** How long a year's outages may be with five nines. */

@@ -91,7 +91,7 @@ function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">):
       return ok(quiet(to("see", { hurried: run.done })));
     case "see": {
       const isHealed = lesson.acts[run.index]?.heal === true;
-      return ok({ state: to("explain"), commands: isHealed ? [{ do: "heal" }] : [] });
+      return ok({ state: to("explain", { hurried: run.done }), commands: isHealed ? [{ do: "heal" }] : [] });
     }
     case "explain":
       return begin(lesson, state, event, run.index + 1, "predict");

@@ -72,13 +72,20 @@ export function teacherPicture(lesson: Lesson, state: LessonState): Omit<Teacher
     ? "That was it. The report stays open for everybody who was here."
     : "Open the address on the screen. Your phone becomes a city.";
   return {
-    say: run === null || act === undefined ? aside : (untilWords(act, run) ?? act.say[toldOf(act, run)]),
+    say: run === null || act === undefined ? aside : sayOf(act, run, state),
     next: nextWords(lesson, state),
     counts: act === undefined ? [] : countsOf(act, state),
     ...(source !== null && { functions: [...functionsIn(state, source.id)] }),
     ...(run?.step === "predict" && citiesIn(run.formation) < (act?.cities ?? 0) && { meantFor: act?.cities }),
     isStopped: state.stoppedAtMs !== null,
   };
+}
+
+function sayOf(act: Act, run: ActRun, { results }: LessonState): string {
+  const measured = results[act.id];
+  if (run.step === "explain" && measured?.round === run.round && measured.result.isTooShort === true)
+    return "That was too short to tell who was right. Back plays the act again.";
+  return untilWords(act, run) ?? act.say[toldOf(act, run)];
 }
 
 /**

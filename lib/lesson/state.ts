@@ -74,7 +74,7 @@ export type ActRun = {
   /** How many lines of the act's break have been performed, and when the last one was or the break began. */
   readonly done: number;
   readonly lastMs: number;
-  /** The line that the teacher did not wait for: it is due at once. */
+  /** The line that the teacher did not wait for: it is due at once. Null while the act has taken its own time. */
   readonly hurried: number | null;
   /** What every city had saved by then. */
   readonly savedBefore: Readonly<Record<string, number>>;

@@ -96,3 +96,23 @@ test("a teacher who presses on to the result sees none until the halves have mer
   await server.close();
   expect(server.errors).toEqual([]);
 });
+
+test("a teacher who starts the only server again at once is not told that another one took over", async () => {
+  const server = await startServer();
+  const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
+  const console = await openConsole(server, lab);
+  await command(server, lab, { do: "addBots", count: 3 });
+  await until("all are there", () => console.picture?.cities.filter(({ isHere }) => isHere).length === 3);
+  await command(server, lab, { do: "act", id: "one-server", step: "see" });
+  await until("the server is down", () => console.picture?.pods[0]?.outage != null);
+  await command(server, lab, { do: "next" });
+
+  const told = () => console.picture?.lesson?.acts.find(({ id }) => id === "one-server");
+  await until("there is a result", () => told()?.result != null);
+  expect(told()).toMatchObject({ expected: null, result: { truth: null, isTooShort: true } });
+  expect(console.picture?.teacher?.say).toContain("too short");
+
+  console.socket.close();
+  await server.close();
+  expect(server.errors).toEqual([]);
+});

@@ -1,8 +1,9 @@
 import { beforeAll, expect, test } from "vitest";
 import { lostUnder } from "../../lib/history/act/merged";
+import { must } from "../../lib/kernel/assert";
+import { promisedAnswers } from "../../lib/lesson/answers";
 import { actsToTake } from "../../lib/lesson/bundled/all";
 import { claims } from "../../lib/lesson/claims";
-import type { Act } from "../../lib/lesson/schema";
 import { openMergeCalls } from "../../lib/sandbox/for-rules";
 import { playAct } from "../../lib/tools/lesson/play";
 
@@ -11,19 +12,6 @@ beforeAll(openMergeCalls);
 const acts = actsToTake().flatMap((lesson) =>
   lesson.acts.map((act, index) => [`${lesson.id}, ${act.title}`, lesson, index, act] as const),
 );
-
-/** The answer that an act promises: the one in whose bounds lies what it expects of the number that it asks for. */
-function intendedAnswer({ predict, expect: promises }: Act): number | null {
-  if (predict === null) return null;
-  const { metric, upTo } = predict.truth;
-  const promise = promises.find((each) => "metric" in each && each.metric === metric);
-  if (promise === undefined || !("metric" in promise)) throw new Error(`nothing is expected of ${metric}`);
-  const { atLeast, atMost, equals } = promise;
-  const answerOf = (value: number) => upTo.findIndex((bound) => value <= bound);
-  const least = answerOf(equals ?? atLeast ?? 0);
-  expect(answerOf(equals ?? atMost ?? upTo.at(-1) ?? 0)).toBe(least);
-  return least;
-}
 
 test.each([
   [1, 5],
@@ -50,9 +38,22 @@ test.each(acts)("%s: a class of bots sees what the act promises", (_, lesson, in
   if (!played.ok) throw new Error(played.error);
   const { report } = played.value;
   expect(report.expect.filter(({ ok }) => !ok)).toEqual([]);
-  expect(report.result.truth).toBe(intendedAnswer(act));
+  if (act.predict !== null) expect(promisedAnswers(act)).toEqual([report.result.truth]);
   expect(report.ledger.unaccounted).toBe(0);
   // What a textbook says, and this act is the best place to measure.
   const claimed = claims.filter(({ acts: [best] }) => best === act.id);
   expect(claimed.filter(({ measured }) => measured(report.result) === null)).toEqual([]);
 });
+
+test.each([2, 3, 40])(
+  "with %i cities a fast clock costs everybody else's votes, never its own",
+  (students) => {
+    const [, lesson, index, act] = must(
+      acts.find(([, , , { id }]) => id === "one-fast-clock"),
+      "the act",
+    );
+    const played = playAct(lesson, index, { seed: 1, students, isBrief: true });
+    if (!played.ok) throw new Error(played.error);
+    expect(act.predict?.answers[played.value.report.result.truth ?? -1]).toBe("Everybody else’s");
+  },
+);

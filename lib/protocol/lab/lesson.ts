@@ -122,6 +122,8 @@ export const actResultSchema = z.object({
   ),
   /** Which answer was true; null until it is known. */
   truth: z.nullable(count),
+  /** No answer is called true, because the teacher went on before the act had shown one. */
+  isTooShort: z.optional(z.literal(true)),
 });
 export type ActResult = z.infer<typeof actResultSchema>;
 

@@ -1,7 +1,7 @@
 import { mergedOf } from "../../../lib/history/act/merged";
 import { unreachable } from "../../../lib/kernel/assert";
 import { canonicalJson } from "../../../lib/kernel/json";
-import { truthOf } from "../../../lib/lesson/answers";
+import { verdictOf } from "../../../lib/lesson/answers";
 import { conduct } from "../../../lib/lesson/conductor";
 import type { Formation } from "../../../lib/lesson/formation";
 import type { Act } from "../../../lib/lesson/schema";
@@ -205,7 +205,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     if (isSettled(act, way.run)) return;
     const { round } = way.run;
     const result = {
-      ...actResultOf(act, pod, podOf(log.state(), pod.id).cluster),
+      ...actResultOf(act, way.run, pod, podOf(log.state(), pod.id).cluster),
       ...(merged?.round === round && merged.told !== null && { merged: merged.told.value }),
     };
     const known = way.results[act.id];
@@ -316,13 +316,14 @@ export function progressOf(pod: Pod): Progress {
  * What the act has come to so far, and which answer to its question that makes true. `formed` is the system that the
  * act began with: a teacher may have taken another one to the class.
  */
-function actResultOf({ predict }: Act, pod: Pod, formed: Cluster): ActResult {
+function actResultOf(act: Act, run: ActRun, pod: Pod, formed: Cluster): ActResult {
   const { result, measures } = pod.act();
   const { cluster } = pod.coordinator.snapshot().view;
   const isOwn = canonicalJson(cluster) !== canonicalJson(formed);
   return {
     ...result,
-    truth: predict && truthOf(predict, measures),
+    // What an act promises holds for its own system.
+    ...verdictOf(isOwn ? { ...act, expect: [] } : act, run, measures),
     ...(isOwn && { system: chosenSystem(cluster) }),
   };
 }
