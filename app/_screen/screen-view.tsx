@@ -78,7 +78,7 @@ function SceneView({
 }
 
 /** What somebody hears who does not see the wall; results are read as they stand there. */
-function told(scene: Scene, { cities }: LabPicture): string | null {
+function told(scene: Scene, { cities }: LabPicture): string {
   switch (scene.show) {
     case "outage":
     case "customers":
@@ -90,6 +90,7 @@ function told(scene: Scene, { cities }: LabPicture): string | null {
     case "systems":
       return systemsHeadline(scene.acts);
     default:
-      return null;
+      // What was said last would stay on the page, and no longer be true.
+      return "";
   }
 }

@@ -84,7 +84,7 @@ export function teacherPicture(lesson: Lesson, state: LessonState): Omit<Teacher
 function sayOf(act: Act, run: ActRun, { results }: LessonState): string {
   const measured = results[act.id];
   if (run.step === "explain" && measured?.round === run.round && measured.result.isTooShort === true)
-    return "That was too short to tell who was right. Back plays the act again.";
+    return "That was too short to tell who was right. Shall we play it again?";
   return untilWords(act, run) ?? act.say[toldOf(act, run)];
 }
 
