@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import type { ActFigures } from "../../lib/history/act/act-figures";
 import { createPodWatch } from "../../lib/history/pod-watch";
 import type { Report } from "../../lib/protocol/report";
+import type { TraceEvent } from "../../lib/protocol/trace";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 
@@ -15,6 +16,7 @@ function play(
   timeline: readonly object[],
   at: "site" | "route",
   network: object = { delayMs: 2, jitterMs: 1 },
+  lateMs = 0,
 ): ActFigures & { report: Report } {
   const traffic = sites.map((site, i) => ({
     ...{ session: `${site}.1`, site: at === "site" ? site : "route", keys: ["votes"] },
@@ -34,7 +36,8 @@ function play(
   if (!plan.ok) throw new Error(`${plan.error.path}: ${plan.error.expected}`);
   const { events, report } = runPlan(plan.value);
   const watch = createPodWatch(plan.value.sites);
-  for (const event of events) watch.add(event);
+  const comesAt = ({ kind, atMs }: TraceEvent) => (kind === "fault" ? atMs : atMs + lateMs);
+  for (const event of events.toSorted((a, b) => comesAt(a) - comesAt(b))) watch.add(event);
   return { ...watch.act(report.virtualMs), report };
 }
 
@@ -164,4 +167,15 @@ test("over real distances last write wins loses votes with nothing broken, and t
   expect(result.lostWrites).toBeGreaterThan(5);
   expect(result.lostWrites).toBe(report.metrics.lostWrites);
   expect(result.cause).toBe("Cities wrote at the same instant, and each time last write wins keeps one");
+});
+
+test("in a cut of two seconds the leader's small side has saved nothing, though its trace comes late", () => {
+  const timeline = [
+    { atMs: 6000, do: "partition", groups: [["london", "lima"]] },
+    { atMs: 8000, do: "heal" },
+  ];
+  for (const lateMs of [0, 900]) {
+    const { measures } = play({ preset: "etcd-raft" }, timeline, "route", undefined, lateMs);
+    expect(measures.sidesThatSaved, `traces ${lateMs} ms late`).toBe(0);
+  }
 });

@@ -3,7 +3,7 @@ import type { ActResult } from "../../protocol/lab/lesson";
 import { type Cut, sideOf } from "../outages/cuts";
 import type { JudgedLoss } from "../writes/judge";
 import type { Write } from "../writes/writes";
-import { lastWhileMs } from "./service";
+import { lastWhileOf } from "./service";
 
 /** A write that its client was told is saved. */
 export type Saved = {
@@ -94,7 +94,7 @@ export function lostBySide(
 /** The sides of a cut, and which of them still saved something shortly before it ended. */
 export function sidesOfCut(cut: Cut | null, nowMs: number): NonNullable<ActResult["sides"]> {
   if (cut === null) return [];
-  const sinceMs = (cut.healedMs ?? nowMs) - lastWhileMs;
+  const sinceMs = lastWhileOf(cut.sinceMs, cut.healedMs ?? nowMs);
   return cut.sides.map(({ name, sites, lastMs }) => ({
     ...{ name, sites: [...sites] },
     canSave: lastMs !== null && lastMs >= sinceMs,

@@ -21,13 +21,10 @@ export type Service = {
     /** Writes asked between the first break and what the act did next, and those of them that were saved within a second. */
     readonly atOnce: { readonly asked: number; readonly saved: number };
     readonly customersWaitMs: number | null;
-    /** Whether writes were still saved in the last 5 s before the repair; null where nothing broke. */
+    /** Whether writes were still saved shortly before the repair; null where nothing broke. */
     readonly isServing: boolean | null;
   };
 };
-
-/** A write saved this shortly before the repair, in ms, shows that the cluster served in spite of the fault. */
-export const lastWhileMs = 5_000;
 
 /** A slow disk makes writes slower, which counts as a fault here; setting a clock right does not. */
 function isBreak(event: EventOf<"fault">): boolean {
@@ -39,6 +36,15 @@ function isBreak(event: EventOf<"fault">): boolean {
 /** One break may take several verbs, and live each of them takes a moment. */
 const oneBreakMs = 1_000;
 const atOnceMs = 1_000;
+const lastWhileMs = 5_000;
+
+/**
+ * From when on a saved write shows that a cluster served in spite of a fault: shortly before the fault's end, and not
+ * in its first moment, when writes from before it are still being answered.
+ */
+export function lastWhileOf(faultMs: number, endMs: number): number {
+  return Math.max(endMs - lastWhileMs, faultMs + Math.min(oneBreakMs, (endMs - faultMs) / 2));
+}
 
 /** Starts before the first event. */
 export function createService(): Service {
@@ -71,7 +77,7 @@ export function createService(): Service {
       count.saved += 1;
       usual.add(tookMs);
       if (call.atMs >= sinceMs()) latencies.add(tookMs);
-      if (repairedMs === null) lastSavedMs = end.atMs;
+      if (repairedMs === null || end.atMs < repairedMs) lastSavedMs = Math.max(lastSavedMs, end.atMs);
     } else if (!isAnswered) count.refused += 1;
     // A write that the repair cut short says nothing of the fault.
     if (call.atMs >= first.fromMs && Math.min(end.atMs, call.atMs + atOnceMs) < first.toMs) {
@@ -119,7 +125,7 @@ export function createService(): Service {
       return {
         ...{ saved, reads, writeP50Ms: latencies.quantile(0.5) },
         ...{ refused, atOnce: { asked: first.asked, saved: first.quick } },
-        isServing: lastMs === null ? null : lastSavedMs >= (repairedMs ?? nowMs) - lastWhileMs,
+        isServing: lastMs === null ? null : lastSavedMs >= lastWhileOf(lastMs, repairedMs ?? nowMs),
         customersWaitMs:
           lastMs === null
             ? null

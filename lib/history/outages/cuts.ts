@@ -89,9 +89,10 @@ export function createCuts(cities: readonly City[]): Cuts {
       follow(faultsAfter(faults, event, ids), event.atMs);
     },
     saved(servedBy, atMs) {
-      if (!isCut) return;
-      const count = (savedAt.get(servedBy)?.count ?? 0) + 1;
-      savedAt.set(servedBy, { count, lastMs: atMs });
+      // By its time, not by its turn: live, a site's trace comes up to a second after the faults.
+      if (sinceMs === null || atMs < sinceMs || (healedMs !== null && atMs >= healedMs)) return;
+      const { count, lastMs } = savedAt.get(servedBy) ?? { count: 0, lastMs: atMs };
+      savedAt.set(servedBy, { count: count + 1, lastMs: Math.max(lastMs, atMs) });
     },
     now: () => (isCut ? latest() : null),
     latest,

@@ -42,3 +42,14 @@ test("a customer who hears that the seat is taken waits no longer", () => {
   );
   expect(customersWaitMs).toBe(3010);
 });
+
+test("a write from before a short fault does not show that the cluster served in it, whenever its trace comes", () => {
+  const { isServing } = served(
+    9000,
+    [2000, "coordinator", fault("crash", { site: "pune" })],
+    [1900, "mumbai", invoke("a:1")],
+    [2050, "mumbai", done("a:1", "mumbai")],
+    [5000, "coordinator", fault("restart", { site: "pune" })],
+  );
+  expect(isServing).toBe(false);
+});
