@@ -212,6 +212,8 @@ function accept(state: State, request: WriteRequest, served: MergeRule): Result<
   for (const name of mergeRules) state.rules.by[name].write?.(made, refusedBy.includes(name));
   if (Object.keys(read).length > 0) made.context = read;
   if (isUnread) made.unread = isUnread;
+  // A whole value brings along what came before it, and an edit of Yjs does not.
+  if (!covers(state.seen, held)) made.apart = true;
   if (refusedBy.length > 0) made.refusedBy = refusedBy;
   const results = Object.fromEntries(mergeRules.map((rule) => [rule, plans[rule].result]));
   Object.assign(made, packValues(op, results as Record<MergeRule, Planned>));
