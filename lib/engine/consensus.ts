@@ -108,7 +108,8 @@ export function createConsensus(site: Site): Mode {
     standing: () => standing(state),
     beatFields: () => ({ position: log.flushed, seenDigest: "", syncSet: [], appliedLsn: log.shownLsn }),
     position: () => log.flushed,
-    end: () => endOf(log),
+    // Under certification every site is a primary, and the log of one that follows may be behind.
+    end: () => (state.stage.kind === "primary" ? endOf(log) : null),
     lostTo: (copy) => lostTo(state, copy),
     snapshot: () => snapshotOf(state, shown().keys),
     dataDigest: () => shown().digest,

@@ -291,3 +291,50 @@ test.each([
     expect(whatIf(scenario, preset)).toMatchObject({ ok: true, value: { lostWrites: lost } });
   },
 );
+
+test("an edit made where an earlier one had not come ends alike everywhere (swarm, crdt, a core healed, seed 700227)", () => {
+  const erase = { f: "erase", key: "text", at: 0, length: 1 } as const;
+  const { final } = reportOf({
+    ...{ name: "a gap", durationMs: 4253, sites: ["pune", "frankfurt", "london"] },
+    cluster: { mode: "active-active", merge: "crdt" },
+    network: { delayMs: 1, jitterMs: 0 },
+    timeline: [
+      {
+        atMs: 3000,
+        do: "op",
+        session: "f",
+        site: "frankfurt",
+        op: { f: "insert", key: "text", at: 0, text: "abcd" },
+      },
+      { atMs: 3500, do: "op", session: "f", site: "frankfurt", op: erase },
+      { atMs: 3500, do: "cut", from: "frankfurt", to: "pune" },
+      { atMs: 3900, do: "op", session: "l", site: "london", op: erase },
+      // Pune has London's edit and not Frankfurt's: it shows "acd", and erases the "a" once more.
+      { atMs: 4000, do: "op", session: "p", site: "pune", op: erase },
+    ],
+  });
+  expect(Object.values(final).map(({ keys }) => keys.text)).toEqual(["cd", "cd", "cd"]);
+});
+
+test("a certifying city that is behind when another comes to lead has lost nothing (swarm, certify, seed 700247)", () => {
+  const vote = {
+    atMs: 1000,
+    do: "op",
+    session: "s",
+    site: "mumbai",
+    op: { f: "increment", key: "n", by: 1 },
+  } as const;
+  const { final, metrics } = reportOf({
+    ...{ name: "behind", durationMs: 6300, sites: ["mumbai", "pune", "frankfurt"] },
+    cluster: { mode: "active-active", merge: "certify", detector: { heartbeatMs: 200, timeoutMs: 800 } },
+    network: { delayMs: 1, jitterMs: 0 },
+    timeline: [
+      ...[vote, vote],
+      { atMs: 1000, do: "cut", from: "mumbai", to: "frankfurt" },
+      { atMs: 4000, do: "link", from: "mumbai", to: "pune", delayMs: 3618 },
+      { atMs: 6000, do: "crash", site: "mumbai", disk: "kept" },
+    ],
+  });
+  expect(final.frankfurt?.keys).toEqual({ n: 2 });
+  expect(metrics.lostWrites).toBe(0);
+});
