@@ -120,7 +120,13 @@ function changeWhatIsFound(
     const value = { type: "record", value: { [op.field]: op.value } } as const;
     write(by, request, preferred, { op, value, field: op.field, context, read: found });
   } else if (isWhole) write(by, request, preferred, { op, value: undefined, context });
-  else write(by, request, preferred, { op, value: result.value, context, read: found });
+  else {
+    // Of counts that stood side by side one goes on, and the others' votes end there.
+    const taken = present.find(
+      (each) => settled?.type === "counter" && contentOf(each)?.value === settled.value,
+    );
+    write(by, request, preferred, { op, value: result.value, context, read: taken ? [taken] : found });
+  }
 }
 
 /** With `lww.unit: field` a field has a version of its own, as a column of Cassandra's has, up to so many. */

@@ -120,14 +120,14 @@ export function learn(state: Quorum, version: Version): void {
 export type Way = "append" | "apply" | "repair";
 
 /** Brings a version of an owned key in; `read` is what its writer worked on. True when it is news here. */
-export function take(state: Quorum, version: Version, way: Way, read: Versions = none): boolean {
-  const { held, known, rule } = state;
+export function take(state: Quorum, version: Version, way: Way, read?: Versions): boolean {
+  const { held, rule } = state;
   const { key } = version;
   const before = held.get(key) ?? none;
   const isNoRoom = before === none && isFull(state, key);
   const after = isNoRoom ? before : join(rule, before, [version]);
   const isNews = after !== before;
-  const met = metUpon(state, read, version) ?? metBy(state, before, known.get(key) ?? none, version, way);
+  const met = metBy(state, before, version, way, read);
   if (isNews) {
     assert(isNewer(rule, after, before), siteRules.versions);
     hold(state, key, after);
@@ -176,13 +176,11 @@ function warnOfSiblings({ site, rule }: Quorum, key: string, before: Versions, a
  * The version that a new one met here. Its author has read what is newest, so that is what it replaces, and
  * not an older copy that its own disk may have; and a key that comes back meets the deletion that was forgotten.
  */
-function metBy(
-  { rule }: Quorum,
-  before: Versions,
-  known: Versions,
-  version: Version,
-  way: Way,
-): string | null {
+function metBy(state: Quorum, before: Versions, version: Version, way: Way, read?: Versions): string | null {
+  // Whoever worked on what a quorum showed has replaced that, even nothing, and not what others wrote meanwhile.
+  if (read !== undefined) return metIn(read, version);
+  const { rule } = state;
+  const known = state.known.get(version.key) ?? none;
   const shown = metIn(before, version);
   if (way !== "append") return shown ?? (isGrave(known) ? shownOf(known).version : null);
   const heard = join(rule, before, known);
@@ -192,23 +190,19 @@ function metBy(
   return top === version.opId ? metIn(heard, version) : shown;
 }
 
-/** Whoever worked on what a quorum showed has replaced that, and not what others wrote while it was asked. */
-function metUpon({ rule }: Quorum, read: Versions, version: Version): string | null {
-  return rule === "lww" ? metIn(read, version) : null;
-}
-
 /** A version of a key that this site does not own is kept here for others: the trace says where it is. */
 export function traceGuest(
   state: Quorum,
   version: Version,
   before: Versions,
   way: Way,
-  read: Versions = none,
+  read?: Versions,
 ): void {
-  const met =
-    metUpon(state, read, version) ?? metBy(state, before, state.known.get(version.key) ?? none, version, way);
+  const met = metBy(state, before, version, way, read);
   learn(state, version);
-  trace(state, version, way, met, before, join(state.rule, before, [version]));
+  // It holds no copy, so what it has read never comes here: with a slow clock it would seem to have won for good.
+  const against = state.rule === "lww" ? join("lww", before, read ?? none) : before;
+  trace(state, version, way, met, before, join(state.rule, against, [version]));
 }
 
 function trace(

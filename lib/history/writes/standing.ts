@@ -33,7 +33,9 @@ export function standingOn(on: readonly Write[]): FinalKey {
   const heads = on.filter((write) => {
     const heirs = children.get(write.op) ?? [];
     const isBeaten = write.era !== null && !keepsUnread(write.era.rule) && isBehind(write, heirs);
-    const isStanding = !isGone(write) && !isBeaten && heirs.every(isGone);
+    // With a slow clock a write loses to the very one that it was made of.
+    const isReplaced = heirs.some((heir) => !isGone(heir) && !heir.yieldedTo.has(write.op));
+    const isStanding = !isGone(write) && !isBeaten && !isReplaced;
     // A write that replaces siblings names only one of them as its parent, but its author had read all of them, and
     // so replaced them all.
     return isStanding && (write.era?.rule !== "siblings" || readerOf(write, on) === undefined);

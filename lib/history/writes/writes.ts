@@ -1,6 +1,5 @@
 import { covers } from "../../clock/vector";
 import type { Json } from "../../kernel/json";
-import { hasNoLog } from "../../protocol/deciders";
 import type { Position } from "../../protocol/position";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Vector } from "../../protocol/vector";
@@ -15,6 +14,8 @@ import {
   siteOf,
 } from "../outcomes";
 import { createRecent } from "../recent";
+import { createEras, type Era } from "./eras";
+import { isWhole } from "./write-kind";
 
 /** One write as the trace knows it: where it came from, what it replaced, who has it. */
 export type Write = {
@@ -58,7 +59,7 @@ export type Write = {
   readonly beatenAt: Map<string, string>;
   /** Sites that have it on a disk that was not lost since. */
   readonly holders: Set<string>;
-  /** True once a site took it out of its history and no site took it in again. */
+  /** True once a site took it out of its history, unless a site took it in again or the primary has it. */
   discarded: boolean;
   /** Beyond the end of the log with which the present reign began: lost, even if a site still holds it. */
   absent: boolean;
@@ -112,6 +113,8 @@ export function createWriteLog(): WriteLog {
   let accepted = 0;
   let generation = 0;
   let epoch = 0;
+  /** Who says that it leads in that epoch: several, where sites decide among themselves. */
+  const primaries = new Set<string>();
 
   const get = (op: string) => {
     const each = lives.get(op);
@@ -176,6 +179,11 @@ export function createWriteLog(): WriteLog {
   }
 
   function replace(write: Write, { op, over, shows, kind, shadow, atMs }: Arrival): void {
+    // A part is added to what a quorum showed, even to nothing, whichever value wins here. Only its author knows what.
+    if (write.era?.mode === "quorum" && !isWhole(write.f) && write.author !== null) {
+      if (kind === "append") write.over = over;
+      return;
+    }
     // A write that its own site does not show, because a clock was ahead, has replaced nothing.
     if (over === null || shows !== op) return;
     if (write.era?.mode === "quorum" && over !== op)
@@ -202,14 +210,24 @@ export function createWriteLog(): WriteLog {
     if (write === undefined) return;
     changed.add(write.key);
     write.holders.delete(site);
-    write.discarded = true;
+    write.discarded = !isWithPrimary(write);
+  }
+
+  /** A site that followed another reign drops what the present primary has, and gets it back in a full copy, untold. */
+  function isWithPrimary({ holders }: Write): boolean {
+    return [...primaries].some((site) => holders.has(site));
+  }
+
+  function reach(next: number): void {
+    if (next > epoch) primaries.clear();
+    epoch = Math.max(epoch, next);
   }
 
   function onView(event: EventOf<"view">): void {
     eras.onView(event);
     if (event.generation !== undefined && event.generation !== generation) begunAt.clear();
     generation = event.generation ?? generation;
-    epoch = Math.max(epoch, event.epoch);
+    reach(event.epoch);
     changed = new Set(byKey.keys());
   }
 
@@ -218,18 +236,24 @@ export function createWriteLog(): WriteLog {
    * becomes primary later.
    */
   function onReign({ site, epoch: ofReign, end }: EventOf<"role">): void {
+    primaries.delete(site);
     if (end === undefined) return;
+    // The coordinator may be cut off, and tell of no view.
+    reach(ofReign);
     // Where two sites claim one epoch, nothing that either of them held counts as lost.
     if (end.epoch < ofReign && end.lsn >= (begunAt.get(ofReign)?.lsn ?? 0)) begunAt.set(ofReign, end);
     const isLatest = ofReign >= epoch;
+    if (isLatest) primaries.add(site);
     for (const write of [...lives.values()].flat()) {
       if (write.place?.generation !== generation) continue;
       const isBeyond = !isWithin(write.place, end);
       // Its own log ends before this write: a crash took it before it was durable.
       const hasLost = isBeyond && write.holders.delete(site);
-      const isAbsent = isLatest ? isBeyond || (write.absent && !write.holders.has(site)) : write.absent;
-      if (hasLost || isAbsent !== write.absent) changed.add(write.key);
+      const isKept = isWithPrimary(write);
+      const isAbsent = isLatest ? !isKept && (isBeyond || write.absent) : write.absent;
+      if (hasLost || isAbsent !== write.absent || write.discarded) changed.add(write.key);
       write.absent = isAbsent;
+      write.discarded &&= !isKept;
     }
   }
 
@@ -351,36 +375,4 @@ export function saw(later: Write, earlier: Write): boolean {
 /** True when the session of `later` had read `earlier`, or what had replaced it. */
 export function hasRead(later: Write, { dot, key }: Write): boolean {
   return dot !== null && later.key === key && (later.read[dot.stream] ?? 0) >= dot.seq;
-}
-
-/** A time in which many sites take writes of the same data, so that a merge rule decides between them. */
-type Era = {
-  readonly mode: string;
-  /** The rule in force; of an era that is over, the last one: by that its data went on. */
-  rule: string;
-  isOver: boolean;
-};
-
-/** Follows the views of a trace. */
-type Eras = {
-  readonly onView: (view: EventOf<"view">) => void;
-  /** Null while there is one log. */
-  readonly now: () => Era | null;
-};
-
-/** Starts before the first view. */
-export function createEras(): Eras {
-  let era: Era | null = null;
-  return {
-    onView(view) {
-      const { mode, merge: rule } = view;
-      if (era?.mode === mode && hasNoLog(view)) {
-        era.rule = rule;
-        return;
-      }
-      if (era !== null) era.isOver = true;
-      era = hasNoLog(view) ? { mode, rule, isOver: false } : null;
-    },
-    now: () => era,
-  };
 }
