@@ -4,6 +4,7 @@ import { valuesIn } from "../../lib/protocol/siblings";
 import { machines, network } from "../../lib/tools/invariants";
 import { judgeScenario } from "../../lib/tools/soak";
 import { swarmScenario } from "../../lib/tools/swarm/swarm";
+import { expectToldLive } from "./judge-live";
 
 /**
  * The report's count of lost writes, held against the data and not against another reading of the trace. With an odd
@@ -18,7 +19,9 @@ function expectLostIsGone(preset: string, seed: number): void {
     ...{ ...each, everyMs: Math.max(300, each.everyMs) },
     ...{ mix, keys: ["k"] },
   }));
-  const { final, ops, metrics } = judgeScenario({ ...scenario, traffic, settleMs: 90_000 }, []).run.report;
+  const { run } = judgeScenario({ ...scenario, traffic, settleMs: 90_000 }, []);
+  expectToldLive(run, seed);
+  const { final, ops, metrics } = run.report;
   const value: Json = Object.values(final).find(({ keys }) => keys.k != null)?.keys.k ?? null;
   expect(valuesIn(value), "one value stands in the end").toBeNull();
   const saved = ops.filter(({ status }) => status === "ok");
@@ -37,8 +40,51 @@ test.each([
   ["a reign begins that the coordinator does not hear of", "keepalived-pair", 928],
   ["one coordinator reads nothing for two votes at once", "cassandra-local-quorum", 7],
   ["a vote loses where it was made, and lives on elsewhere", "cassandra-one", 55],
+  ["the first of two at once never leaves its coordinator", "cassandra-one", 1012],
   ["two counts stand side by side, and the older is the greater", "riak", 17],
   ["a slow clock puts a vote below the count that it replaced", "riak", 1431],
 ])("as many are called lost as are gone where %s (%s, seed %i)", (_, preset, seed) => {
   expectLostIsGone(preset, seed);
 });
+
+test("two equal votes that CouchDB takes for one revision are one lost, on the wall as in the report", () => {
+  const vote = { do: "op", op: { f: "increment", key: "k", by: 1 } } as const;
+  const timeline = [
+    { atMs: 1000, do: "cut", from: "london", to: "mumbai" } as const,
+    { ...vote, atMs: 2000, session: "l", site: "london" },
+    { ...vote, atMs: 2500, session: "l", site: "london" },
+    { ...vote, atMs: 3000, session: "m", site: "mumbai" },
+  ];
+  const { run } = judgeScenario(
+    {
+      name: "twins",
+      durationMs: 4000,
+      sites: ["mumbai", "london"],
+      cluster: { preset: "couchdb" },
+      timeline,
+    },
+    [],
+  );
+  expect(run.report.metrics.lostWrites).toBe(1);
+  expectToldLive(run, 1);
+});
+
+test.each(["crdt", "siblings", "app", "revision-tree", "lww"] as const)(
+  "every vote that was on a burnt disk alone is lost, not the last one only (%s)",
+  (merge) => {
+    const vote = { do: "op", session: "p", site: "pune", op: { f: "increment", key: "k", by: 1 } } as const;
+    const timeline = [
+      { atMs: 1000, do: "cut", from: "pune", to: "mumbai" } as const,
+      ...[2000, 2300, 2600].map((atMs) => ({ ...vote, atMs })),
+      { atMs: 3000, do: "crash", site: "pune", disk: "lost" } as const,
+    ];
+    const cluster = { mode: "active-active", merge } as const;
+    const { run } = judgeScenario(
+      { name: "burnt", durationMs: 4000, sites: ["mumbai", "pune"], cluster, timeline },
+      [],
+    );
+    expect(run.report.final.mumbai?.keys).toEqual({});
+    expect(run.report.metrics.lostWrites).toBe(3);
+    expectToldLive(run, 1);
+  },
+);

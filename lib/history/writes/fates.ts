@@ -81,7 +81,7 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
     const reader = rule === "siblings" ? readerOf(write, on) : undefined;
     if (reader !== undefined && !isWhole(reader.f))
       return adds(write.f) ? "silentlyLost" : fateInMerge(write, final, key);
-    if (isReplaced && isSeenIn(on, write)) return "overwrittenKnowingly";
+    if (isReplaced && isSeenByKept(on, write)) return "overwrittenKnowingly";
     // A deletion removes only the versions that its author had read, so it took effect even where
     // another value is left.
     if (isReplaced && write.holders.size > 0 && canEmpty(write.f)) return "surviving";
@@ -104,11 +104,11 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
     return (children.get(write.op) ?? []).every((child) => fateOf(child) === "erased");
   }
 
-  /** Equal additions that became one revision count once: by the one that is shown, or that a later write built on. */
+  /** Equal additions that became one revision count once: by the one that a later write built on, or that is shown. */
   function isCountedByAnother(write: Write): boolean {
     const same = sameAs.get(write.op);
-    if (same === undefined || write.op === final.version || livesOn(write)) return false;
-    const counted = same.find(({ op }) => op === final.version) ?? same.find(livesOn) ?? same[0];
+    if (same === undefined || livesOn(write)) return false;
+    const counted = same.find(livesOn) ?? same.find(({ op }) => op === final.version) ?? same[0];
     return counted !== write;
   }
 
@@ -186,9 +186,14 @@ function isSeenIn(writes: readonly Write[], write: Write): boolean {
   return findAfter(writes, write, (other) => saw(other, write)) !== undefined;
 }
 
+/** A write that was lost with the same disk is no witness. */
+function isSeenByKept(writes: readonly Write[], write: Write): boolean {
+  return findAfter(writes, write, (other) => other.holders.size > 0 && saw(other, write)) !== undefined;
+}
+
 /** Under a rule that keeps concurrent writes, only a write that knew this one can have undone it. */
 function fateInMerge(write: Write, final: FinalKey, key: OnKey): Fate {
-  if (write.holders.size === 0 && !isSeenIn(key.on, write)) return "erased";
+  if (write.holders.size === 0 && !isSeenByKept(key.on, write)) return "erased";
   if (isInForce(write, final, key)) {
     // Where the final version's author had seen this write, nothing had to be merged for it.
     const shown = key.named.get(final.version ?? "");

@@ -15,7 +15,7 @@ import {
 } from "../outcomes";
 import { createRecent } from "../recent";
 import { createEras, type Era } from "./eras";
-import { isWhole } from "./write-kind";
+import { isWhole, keepsUnread } from "./write-kind";
 
 /** One write as the trace knows it: where it came from, what it replaced, who has it. */
 export type Write = {
@@ -153,11 +153,19 @@ export function createWriteLog(): WriteLog {
       write.author = site;
       write.f = event.f;
       write.arg = event.arg;
+      if (write.era?.mode === "quorum" && !keepsUnread(write.era.rule)) outstamp(write, site);
     }
     if (write.era === null && (known === undefined || kind === "append"))
       write.place = { epoch: position.epoch, lsn: position.lsn, generation };
     meet(write, event);
     replace(write, event);
+  }
+
+  /** A coordinator's stamps rise. Where it read for two writes at once, the first may never be seen to meet the second. */
+  function outstamp(write: Write, site: string): void {
+    const before = byKey.get(write.key)?.findLast((other) => other !== write && other.author === site);
+    if (before?.era !== write.era || before.f === "patch" || write.f === "patch") return;
+    if (before.wallMs < write.wallMs) before.beatenAt.set(site, write.op);
   }
 
   /** Of two writes that met at one key of one site, one shows now. */
