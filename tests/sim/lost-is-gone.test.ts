@@ -88,3 +88,25 @@ test.each(["crdt", "siblings", "app", "revision-tree", "lww"] as const)(
     expectToldLive(run, 1);
   },
 );
+
+test.each([
+  { from: "redis-active-active", to: "cosmosdb-session", total: 2 },
+  { from: "cosmosdb-session", to: "redis-active-active", total: 1 },
+])(
+  "two votes at once are judged by $from, under which they met, after a change to $to",
+  ({ from, to, total }) => {
+    const sites = ["mumbai", "london"];
+    const op = { f: "increment", key: "k", by: 1 } as const;
+    const timeline = [
+      ...sites.map((site) => ({ atMs: 1000, do: "op", session: site, site, op }) as const),
+      { atMs: 3000, do: "configure", cluster: { preset: to } } as const,
+    ];
+    const { run } = judgeScenario(
+      { name: "changed", durationMs: 6000, sites, cluster: { preset: from }, timeline },
+      [],
+    );
+    expect(run.report.final.mumbai?.keys).toEqual({ k: total });
+    expect(run.report.metrics.lostWrites).toBe(2 - total);
+    expectToldLive(run, 1);
+  },
+);

@@ -19,10 +19,14 @@ type Eras = {
 /** Starts before the first view. */
 export function createEras(): Eras {
   let era: Era | null = null;
+  let generation: number | undefined;
   return {
     onView(view) {
       const { mode, merge: rule } = view;
-      if (era?.mode === mode && hasNoLog(view)) {
+      // A new generation begins with what the old rule showed; within one, another rule shows the same writes anew.
+      const isSameData = (view.generation ?? generation) === generation;
+      generation = view.generation ?? generation;
+      if (era?.mode === mode && hasNoLog(view) && isSameData) {
         era.rule = rule;
         return;
       }
