@@ -10,6 +10,7 @@ function holding(keys: Record<string, string>): EngineSnapshot {
   ]);
   const position = { epoch: 2, lsn: 9 };
   return {
+    view: null,
     role: "replica",
     epoch: 2,
     position,
