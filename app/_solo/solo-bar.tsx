@@ -22,7 +22,8 @@ const button =
 const plain = `${button} bg-surface inset-ring-[1.5px] inset-ring-outline`;
 /** On a phone it comes beside the lab's name: a row of its own would push the map away under the finger. */
 const comesAndGoes = "max-sm:absolute max-sm:top-0.5 max-sm:right-4";
-const systems = `${button} max-w-72 bg-surface inset-ring-[1.5px] inset-ring-outline`;
+/** As wide with one system as with all that come later, or the map would jump. On a phone it has a row of its own. */
+const systems = `${button} w-72 max-sm:w-full bg-surface inset-ring-[1.5px] inset-ring-outline`;
 
 /** Loaded by itself, since it brings the data of every system: no run waits for it. */
 const SystemChoice = lazy(async () => ({ default: (await import("./behind")).SystemChoice }));

@@ -93,6 +93,8 @@ test("on a phone the map stays where it is when something breaks, and What if? s
     });
     await expect(page.getByText("Nobody can write")).toBeVisible();
     await expect(page.getByRole("button", { name: "Heal everything" })).toBeInViewport({ ratio: 1 });
+    // The other systems come a few seconds after the page.
+    await expect(page.getByRole("option", { name: /^etcd/ })).toBeAttached();
     expect(await map.boundingBox()).toEqual(before);
   }
   await page.getByRole("button", { name: "What if?" }).click();
