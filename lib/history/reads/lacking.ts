@@ -1,0 +1,199 @@
+import { covers } from "../../clock/vector";
+import type { TraceEvent } from "../../protocol/trace";
+import type { Ended } from "../operations";
+import { isArrival, isDiskLoss, isRead, siteOf } from "../outcomes";
+import { createRecent, type Recent } from "../recent";
+import { canEmpty } from "../writes/write-kind";
+import type { Write } from "../writes/writes";
+
+/** Finds reads that lacked writes which had been saved before they were asked, wherever that was. */
+export type LackFinder = {
+  /** The next event, before anybody else takes it in. */
+  readonly add: (event: TraceEvent) => void;
+  readonly saved: (write: Ended) => void;
+  readonly read: (read: Ended) => void;
+  /** Judges those of the last reads that can be judged at `nowMs`. */
+  readonly settle: (nowMs: number) => void;
+};
+
+type Saved = { readonly op: string; readonly atMs: number; readonly errMs: number };
+/** A read, and what was known to be missing at its site when it was first judged. */
+type Judged = Ended & { readonly missing: readonly string[] };
+
+const keysKept = 2_000;
+const readsKept = 2_000;
+/**
+ * Saved writes remembered of each key. Older ones are not needed: a site that lacks one lacks its
+ * author's newer ones too.
+ */
+const savedKept = 200;
+/** Of one site's reads at once. More come from a script, and are judged once: each event goes through all of them. */
+const judgedAgainMost = 200;
+/** A site whose trace is silent for this long had nothing to report, in ms. */
+const silentMs = 2_000;
+/** After this long a read is judged even if nobody asks: a site that is only read from tells nothing all day. */
+const unaskedMs = 30_000;
+
+/**
+ * A site answers its own client at once, so that such a read is judged by what was there when it was asked. Any
+ * other is judged once its site's own account has come as far as the answer: live, the sites' traces arrive later
+ * than the edge's. They also arrive later than each other's, so there a read is judged a second time, when all have
+ * told what they had saved by then. `onJudged` is told which writes a read lacked, some of which may be lost by now;
+ * its last word on a read counts.
+ */
+export function createLackFinder(
+  writeOf: (op: string) => Write | undefined,
+  onJudged: (read: Ended, lacked: readonly string[]) => void,
+): LackFinder {
+  const saved = createRecent<string, Saved[]>(keysKept);
+  /** What a site lacked when its own client asked it. */
+  const lackedAt = createRecent<string, readonly string[]>(readsKept);
+  /** By the site that served them. */
+  const waiting = new Map<string, Ended[]>();
+  const judgedOnce = new Map<string, Judged[]>();
+  /** At the earliest, when its last writes came to each site that is read from. */
+  const cameMs = new Map<string, Recent<string, number>>();
+  /**
+   * When each site last finished a rebuild. The trace does not say which writes a copy contains, so none that are
+   * older count as missing.
+   */
+  const copiedMs = new Map<string, number>();
+  const rebuilding = new Set<string>();
+  let isQuorum = false;
+  let lastMs = Number.NEGATIVE_INFINITY;
+  /** False as long as events come in the order of their times, as the simulator's do. */
+  let isOutOfOrder = false;
+
+  function judge(site: string, beforeMs: number): void {
+    for (const read of takeEnded(waiting, site, beforeMs)) {
+      const { call, end } = read;
+      const missing = (call.site === site ? lackedAt.get(call.id) : undefined) ?? missingFor(read, site);
+      if (missing.length > 0) onJudged(read, lackedBy(read, missing));
+      const again = listIn(judgedOnce, site);
+      if (isOutOfOrder && again.length < judgedAgainMost) again.push({ call, end, missing });
+    }
+  }
+
+  function judgeAgain(site: string, beforeMs: number): void {
+    for (const read of takeEnded(judgedOnce, site, beforeMs)) {
+      const missing = [...new Set([...read.missing, ...missingFor(read, site)])];
+      if (missing.length > 0) onJudged(read, lackedBy(read, missing));
+    }
+  }
+
+  function missingFor({ call, end }: Ended, site: string): readonly string[] {
+    return missingAt(site, call, call.site === site ? call.atMs - call.errMs : end.atMs + end.errMs);
+  }
+
+  /** What was saved of a key before a call, and had not reached a site by `untilMs`. */
+  function missingAt(site: string, call: Ended["call"], untilMs: number): readonly string[] {
+    const since = copiedMs.get(site) ?? Number.NEGATIVE_INFINITY;
+    const came = cameMs.get(site);
+    const missing: string[] = [];
+    for (const { op, atMs, errMs } of saved.get(call.key) ?? []) {
+      if (atMs + errMs >= call.atMs - call.errMs || atMs < since) continue;
+      if (writeOf(op)?.holders.has(site) === false || (came?.get(op) ?? untilMs) > untilMs) missing.push(op);
+    }
+    return missing;
+  }
+
+  /** Those of the writes missing at its site that the answer lacked. */
+  function lackedBy({ call, end }: Ended, missing: readonly string[]): readonly string[] {
+    const version = end.kind === "ok" ? end.version : null;
+    const shown = version === null ? undefined : writeOf(version);
+    const last = lastBefore(saved.get(end.key) ?? [], call.atMs);
+    // If the latest write emptied the key, a read that finds nothing is up to date.
+    if (version === null && canEmpty(writeOf(last?.op ?? "")?.f ?? "")) return [];
+    const isLacked = (op: string) => {
+      const write = writeOf(op);
+      if (write === undefined || op === version) return false;
+      if (shown === undefined) return true;
+      // A quorum answers with the latest of what its members hold: the others are behind it, seen or not.
+      return !covers(shown.shadow, write.shadow) && !(isQuorum && shown.wallMs >= write.wallMs);
+    };
+    return missing.filter(isLacked);
+  }
+
+  function watch(site: string): void {
+    if (isOutOfOrder && !cameMs.has(site)) cameMs.set(site, createRecent(savedKept));
+  }
+
+  function onRole({ site, role, atMs }: Extract<TraceEvent, { kind: "role" }>): void {
+    // From here on the log of writes may no longer say what the site held then.
+    judgeAgain(site, Number.POSITIVE_INFINITY);
+    if (role === "rebuilding") rebuilding.add(site);
+    else if (rebuilding.delete(site)) copiedMs.set(site, atMs);
+  }
+
+  return {
+    add(event) {
+      const { site } = event;
+      // On a busy machine the clock of a site may be known to a tenth of a second and no better.
+      const earliestMs = event.atMs - event.errMs;
+      isOutOfOrder ||= event.atMs < lastMs;
+      lastMs = event.atMs;
+      judge(site, earliestMs);
+      judgeAgain(site, earliestMs - silentMs);
+      if (isArrival(event)) cameMs.get(site)?.set(event.op, earliestMs);
+      else if (event.kind === "invoke" && isRead(event.f) && site !== "edge") {
+        watch(site);
+        lackedAt.set(event.id, missingAt(site, event, Number.POSITIVE_INFINITY));
+      } else if (event.kind === "view") isQuorum = event.mode === "quorum";
+      else if (event.kind === "role") onRole(event);
+      else if (event.kind === "fault" && isDiskLoss(event))
+        judgeAgain(siteOf(event.fields) ?? "", Number.POSITIVE_INFINITY);
+    },
+    saved({ end }) {
+      const of = saved.get(end.key) ?? [];
+      if (of.push({ op: end.id, atMs: end.atMs, errMs: end.errMs }) > savedKept) of.shift();
+      saved.set(end.key, of);
+    },
+    read(read) {
+      const { kind, servedBy, atMs } = read.end;
+      if (kind !== "ok" || servedBy === null) return;
+      watch(servedBy);
+      const reads = listIn(waiting, servedBy);
+      reads.push(read);
+      // Many at once, since each time all are gone through.
+      if ((reads[0]?.end.atMs ?? atMs) >= atMs - 2 * unaskedMs) return;
+      judge(servedBy, atMs - unaskedMs);
+      judgeAgain(servedBy, atMs - unaskedMs);
+    },
+    settle(nowMs) {
+      for (const site of waiting.keys()) {
+        judge(site, nowMs - silentMs);
+        judgeAgain(site, nowMs - silentMs);
+      }
+    },
+  };
+}
+
+function listIn<Read>(bySite: Map<string, Read[]>, site: string): Read[] {
+  const reads = bySite.get(site) ?? [];
+  bySite.set(site, reads);
+  return reads;
+}
+
+const none: readonly never[] = [];
+
+/** Takes those of a site's reads out that had certainly ended before a moment. */
+function takeEnded<Read extends Ended>(
+  bySite: Map<string, Read[]>,
+  site: string,
+  beforeMs: number,
+): readonly Read[] {
+  const reads = bySite.get(site);
+  const hasEnded = ({ end }: Read) => end.atMs + end.errMs < beforeMs;
+  if (reads === undefined || !reads.some(hasEnded)) return none;
+  bySite.set(
+    site,
+    reads.filter((read) => !hasEnded(read)),
+  );
+  return reads.filter(hasEnded);
+}
+
+function lastBefore(saved: readonly Saved[], beforeMs: number): Saved | undefined {
+  let last: Saved | undefined;
+  for (const each of saved) if (each.atMs < beforeMs && each.atMs >= (last?.atMs ?? each.atMs)) last = each;
+  return last;
+}
