@@ -1,4 +1,5 @@
 import type { RunEvidence } from "../../lib/history/evidence";
+import { inCausalOrder } from "../../lib/history/in-order";
 import { isCompletion } from "../../lib/history/outcomes";
 import { reportOf } from "../../lib/history/report";
 import { replayOf } from "../../lib/history/writes/replay";
@@ -28,8 +29,8 @@ export function createJudge() {
       const told = toldByAll(events, running, known.virtualMs);
       const digest = createDigest();
       for (const event of told) digest.update(canonicalJson(event));
-      const evidence = { ...known, digest: digest.hex(), events: told, isProvisional: true };
-      const judged = { ...reportOf(evidence), ...replayOf(told, known.config) };
+      const evidence = { ...known, digest: digest.hex(), events: inCausalOrder(told), isProvisional: true };
+      const judged = { ...reportOf(evidence), ...replayOf(evidence.events, known.config) };
       return JSON.stringify({ ...judged, expect: [], ...more });
     },
   };

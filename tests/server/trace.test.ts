@@ -277,3 +277,35 @@ test("each event keeps its own row where others of its batch are known already, 
   seat.close();
   await server.close();
 });
+
+test("the report replays what happened, though a write is often told of first by a site that copied it", async () => {
+  const server = await startServer();
+  const lab = await createLab(server, { sites: 3, preset: "dynamodb-global-tables" });
+  await command(server, lab, { do: "addBots", count: 3 });
+  const sites = ["frankfurt", "virginia", "mumbai"];
+  const ask = (site: string, op: object) =>
+    command(server, lab, { do: "op", session: `of-${site}`, site, op: { key: "votes", ...op } });
+  const allShow = (value: number | null) =>
+    until(`every site shows ${value}`, async () => {
+      const reads = await Promise.all(sites.map((site) => ask(site, { f: "get" })));
+      return reads.every(({ body }) => body.status === "ok" && body.value === value);
+    });
+  await allShow(null);
+  // Each vote is made where all earlier ones have come: no two meet, whatever the rule.
+  for (const [before, site] of [...sites, ...sites, ...sites].entries()) {
+    await ask(site, { f: "increment", by: 1 });
+    await allShow(before + 1);
+  }
+  const headers = { Authorization: `Bearer ${lab.key}` };
+  await until("every site has told of every vote", async () => {
+    const { lines } = await fetchTrace(server, lab);
+    return lines.filter(({ kind }) => kind === "append" || kind === "apply").length === 27;
+  });
+  const { merges, receipts, metrics } = await (
+    await fetch(`${server.origin}/api/labs/${lab.code}/report`, { headers })
+  ).json();
+  expect(merges).toMatchObject({ lww: { votes: 9 }, crdt: { votes: 9 }, "lww-hlc": { votes: 9 } });
+  expect(receipts).toEqual([]);
+  expect(metrics.replicationLagMs.n).toBe(18);
+  await server.close();
+});

@@ -1,10 +1,13 @@
 import { expect, test } from "vitest";
+import { inCausalOrder } from "../../lib/history/in-order";
 import { createPodWatch } from "../../lib/history/pod-watch";
+import { replayOf } from "../../lib/history/writes/replay";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { shipEveryMs } from "../../lib/runtime/shipping";
 import { cities } from "../../lib/scenario/cities";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
+import { arrival, traceOf } from "../unit/history/events";
 
 const room = cities.slice(0, 30);
 const sites = room.map(({ id }) => id);
@@ -59,4 +62,68 @@ test.each([{ mode: "active-active", merge: "lww" }, { preset: "cassandra-one" }]
 test("a class has caught up when every site has told that it has what was written before the heal", () => {
   const live = eachSecond(traceUnder({ mode: "active-active", merge: "lww" }), shippedAt);
   expect(live.findIndex(({ hasCaughtUp }) => hasCaughtUp)).toBe(healedMs / 1000 + 1);
+});
+
+/** Five students ask about three times a second, far from each other, and the room is cut in two. */
+function smallClass(cluster: object, mix: object) {
+  const few = sites.slice(0, 5);
+  const plan = planOf({
+    ...{
+      name: "few",
+      seed: 3,
+      durationMs: 14_000,
+      sites: few,
+      cluster,
+      network: { delayMs: 120, jitterMs: 30 },
+    },
+    traffic: few.map((site, i) => ({
+      ...{ session: `${site}.1`, site, everyMs: 300 + 13 * i, fromMs: 1_000 + 23 * i, mix, keys: ["votes"] },
+    })),
+    timeline: [
+      { atMs: 5_000, do: "partition", groups: [few.slice(0, 2)] },
+      { atMs: 8_000, do: "heal" },
+    ],
+  });
+  if (!plan.ok) throw new Error(plan.error.expected);
+  const { events, report } = runPlan(plan.value, { detail: "outline", checks: [] });
+  return { events, report, asArrived: events.toSorted((a, b) => shippedAt(a) - shippedAt(b)) };
+}
+
+test.each([{ preset: "postgres-async", readFrom: "local" }, { preset: "yjs" }, { preset: "cassandra-one" }])(
+  "a read that lacked a write is counted though that write is told of after it: %o",
+  (cluster) => {
+    const { events, asArrived } = smallClass(cluster, { put: 1, get: 3 });
+    const staleIn = (trace: readonly TraceEvent[]) => {
+      const watch = createPodWatch(room);
+      for (const event of trace) watch.add(event);
+      return watch.act(60_000).result.staleReads;
+    };
+    expect(staleIn(events)).toBeGreaterThan(10);
+    expect(staleIn(asArrived)).toBe(staleIn(events));
+  },
+);
+
+test.each(["dynamodb-global-tables", "cassandra-one"])(
+  "put in order, a trace that came late and by wrong clocks is replayed as it happened: %s",
+  (preset) => {
+    const { events, report, asArrived } = smallClass({ preset }, { increment: 1 });
+    const byOwnClocks = asArrived.map((event) => {
+      const offMs = [200, -200, 0, 150, -90][(sites as readonly string[]).indexOf(event.site)] ?? 0;
+      return { ...event, atMs: event.atMs + offMs, errMs: Math.abs(offMs) };
+    });
+    const merged = (trace: readonly TraceEvent[]) => replayOf(trace, report.config).merges;
+    expect(merged(asArrived)).not.toEqual(merged(events));
+    expect(merged(inCausalOrder(byOwnClocks))).toEqual(merged(events));
+    expect(inCausalOrder(events)).toEqual(events);
+  },
+);
+
+test("sites that each claim to have copied the other's write first keep all their events, in their own order", () => {
+  const told = traceOf(
+    [1, "a", arrival("apply", "t:1", { b: 1 }, null)],
+    [2, "a", arrival("append", "s:1", { a: 1 }, null)],
+    [3, "b", arrival("apply", "s:1", { a: 1 }, null)],
+    [4, "b", arrival("append", "t:1", { b: 1 }, null)],
+  );
+  expect(inCausalOrder(told).map(({ atMs }) => atMs)).toEqual([3, 4, 1, 2]);
 });

@@ -1,5 +1,6 @@
 import * as z from "zod/mini";
 import { type Checked, judgementsOf } from "../../history/checks/checks";
+import { inCausalOrder } from "../../history/in-order";
 import { operationsOf } from "../../history/operations";
 import { err, ok, type Result } from "../../kernel/result";
 import { clusterSchema } from "../../protocol/cluster";
@@ -107,7 +108,7 @@ function read<T>(
 
 function readTrace(lines: readonly unknown[]): Result<readonly Subject[], string> {
   const read = readRecording(lines);
-  return read.ok ? ok([traceSubject(read.value.events, read.value.header.config)]) : read;
+  return read.ok ? ok([traceSubject(inCausalOrder(read.value.events), read.value.header.config)]) : read;
 }
 
 /** A trace, line by line; an error is the JSON path and what was expected there. */

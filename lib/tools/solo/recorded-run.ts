@@ -1,4 +1,5 @@
 import { checksOf } from "../../history/checks/checks";
+import { inCausalOrder } from "../../history/in-order";
 import { operationsOf, recordedOperation } from "../../history/operations";
 import { type Stops, stopsOf } from "../../history/space-time/losses";
 import { createSpaceTime, type SpaceTime } from "../../history/space-time/space-time";
@@ -50,9 +51,9 @@ const picturesMost = 1200;
 /** Plays a recording through and keeps what was to be seen. */
 export function createRecordedRun(recording: RecordedPod): RecordedRun {
   const { header } = recording;
-  const events = untilTheyLeft([...recording.events].sort((a, b) => a.atMs - b.atMs));
+  const events = untilTheyLeft(inCausalOrder(recording.events));
   const places = header.sites.map(cityNamed);
-  const endMs = Math.max(1, events.at(-1)?.atMs ?? 1);
+  const endMs = Math.max(1, lastMsOf(events));
   const everyMs = Math.ceil(endMs / picturesMost / stripMs) * stripMs;
   const pod = createRecorded(header.pod as PodId, places, header.config);
   const pictures: PodPicture[] = [];
@@ -109,12 +110,16 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
 const leavingMs = 1500;
 
 function untilTheyLeft(events: readonly TraceEvent[]): readonly TraceEvent[] {
-  const sinceMs = (events.at(-1)?.atMs ?? 0) - leavingMs;
+  const sinceMs = lastMsOf(events) - leavingMs;
   const first = events.findIndex(
     (event) =>
       event.atMs > sinceMs && event.kind === "fault" && event.cause === "accident" && event.verb === "crash",
   );
   return first === -1 ? events : events.slice(0, first);
+}
+
+function lastMsOf(events: readonly TraceEvent[]): number {
+  return events.reduce((last, { atMs }) => Math.max(last, atMs), 0);
 }
 
 /** What the sites held in the end, a trace does not say. */

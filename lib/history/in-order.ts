@@ -1,0 +1,54 @@
+import type { TraceEvent } from "../protocol/trace";
+
+/** One node's events, and how many of them have their place. */
+type Account = { readonly events: TraceEvent[]; placed: number; isBusy: boolean };
+
+/**
+ * A trace in the order in which things happened. A live one is kept as it arrived: the server's own events at once,
+ * those of each tab up to a second later. Clocks are only estimated, so time alone does not decide: each node's own
+ * order stays, and nothing comes before what it names as its cause. A simulated trace stays as it is.
+ */
+export function inCausalOrder(told: readonly TraceEvent[]): TraceEvent[] {
+  const causeOf = causesIn(told);
+  const accounts = new Map<string, Account>();
+  for (const event of told) {
+    const account = accounts.get(event.site) ?? { events: [], placed: 0, isBusy: false };
+    account.events.push(event);
+    accounts.set(event.site, account);
+  }
+  const placed = new Set<TraceEvent>();
+
+  function placeUpTo(last: TraceEvent | undefined): void {
+    const account = accounts.get(last?.site ?? "");
+    // Causes in a circle are somebody's invention.
+    if (last === undefined || account === undefined || account.isBusy) return;
+    account.isBusy = true;
+    while (!placed.has(last)) {
+      const event = account.events[account.placed] ?? last;
+      account.placed += 1;
+      placeUpTo(causeOf(event));
+      placed.add(event);
+    }
+    account.isBusy = false;
+  }
+
+  // By the latest moment that each may have had, so that a view comes before what a site did about it.
+  for (const event of told.toSorted((a, b) => a.atMs + a.errMs - (b.atMs + b.errMs))) placeUpTo(event);
+  return [...placed];
+}
+
+/** A write is accepted before it is applied or shown, and the edge asks before a site is asked. */
+function causesIn(events: readonly TraceEvent[]): (event: TraceEvent) => TraceEvent | undefined {
+  const accepted = new Map<string, TraceEvent>();
+  const asked = new Map<string, TraceEvent>();
+  for (const event of events) {
+    if (event.kind === "append" && !accepted.has(event.op)) accepted.set(event.op, event);
+    else if (event.kind === "invoke" && event.site === "edge" && !asked.has(event.id))
+      asked.set(event.id, event);
+  }
+  return (event) => {
+    if (event.kind === "apply") return accepted.get(event.op);
+    if (event.kind === "ok") return accepted.get(event.version ?? "");
+    return event.kind === "invoke" ? asked.get(event.id) : undefined;
+  };
+}
