@@ -37,16 +37,22 @@ export function inCausalOrder(told: readonly TraceEvent[]): TraceEvent[] {
   return [...placed];
 }
 
-/** A write is accepted before it is applied or shown, and the edge asks before a site is asked. */
+/**
+ * A message is sent before it is received, a write accepted before it is applied or shown, and the edge asks before a
+ * site is asked. Vector clocks alone would not do: the edge is in none, and a busy site records no messages.
+ */
 function causesIn(events: readonly TraceEvent[]): (event: TraceEvent) => TraceEvent | undefined {
   const accepted = new Map<string, TraceEvent>();
   const asked = new Map<string, TraceEvent>();
+  const sent = new Map<string, TraceEvent>();
   for (const event of events) {
-    if (event.kind === "append" && !accepted.has(event.op)) accepted.set(event.op, event);
+    if (event.kind === "send") sent.set(`${event.site} ${event.e}`, event);
+    else if (event.kind === "append" && !accepted.has(event.op)) accepted.set(event.op, event);
     else if (event.kind === "invoke" && event.site === "edge" && !asked.has(event.id))
       asked.set(event.id, event);
   }
   return (event) => {
+    if (event.kind === "recv") return sent.get(`${event.from} ${event.vc[event.from]}`);
     if (event.kind === "apply") return accepted.get(event.op);
     if (event.kind === "ok") return accepted.get(event.version ?? "");
     return event.kind === "invoke" ? asked.get(event.id) : undefined;

@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
 import { inCausalOrder } from "../../lib/history/in-order";
 import { createPodWatch } from "../../lib/history/pod-watch";
+import { createSpaceTime } from "../../lib/history/space-time/space-time";
 import { replayOf } from "../../lib/history/writes/replay";
+import { must } from "../../lib/kernel/assert";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { shipEveryMs } from "../../lib/runtime/shipping";
 import { cities } from "../../lib/scenario/cities";
@@ -126,4 +128,15 @@ test("sites that each claim to have copied the other's write first keep all thei
     [4, "b", arrival("append", "t:1", { b: 1 }, null)],
   );
   expect(inCausalOrder(told).map(({ atMs }) => atMs)).toEqual([3, 4, 1, 2]);
+});
+
+test("a message that by the clocks arrives before it has left is drawn as arrived", () => {
+  const [from, to] = [must(sites[0], "a site"), must(sites[1], "another")];
+  const message = { from, to, msg: "append", size: 1 };
+  const told = traceOf([9, to, { kind: "recv", ...message }], [10, from, { kind: "send", ...message }]);
+  const lines = createSpaceTime(room);
+  for (const event of inCausalOrder(told.map((each) => ({ ...each, e: 1, vc: { [from]: 1 } }))))
+    lines.add(event);
+  const { strokes } = lines.piece({ fromMs: 0, toMs: 20, ops: [], areLost: false });
+  expect(strokes).toMatchObject([{ sentMs: 10, arrival: { atMs: 9 } }]);
 });
