@@ -120,7 +120,7 @@ export function convergeMs(events: readonly TraceEvent[], areEqual: boolean): nu
   return lastMs - repair.atMs;
 }
 
-/** For every write and every other site that took it in: how much later than at its author. */
+/** For every write and every other site that took it in: how much later than at its author; by two clocks, never earlier. */
 function replicationLags(events: readonly TraceEvent[]): readonly number[] {
   const acceptedMs = new Map<string, number>();
   const lags: number[] = [];
@@ -128,7 +128,7 @@ function replicationLags(events: readonly TraceEvent[]): readonly number[] {
     if (event.kind === "append") acceptedMs.set(event.op, event.atMs);
     else if (event.kind === "apply") {
       const sinceMs = acceptedMs.get(event.op);
-      if (sinceMs !== undefined) lags.push(event.atMs - sinceMs);
+      if (sinceMs !== undefined) lags.push(Math.max(0, event.atMs - sinceMs));
     }
   }
   return lags;

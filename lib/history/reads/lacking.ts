@@ -107,6 +107,8 @@ export function createLackFinder(
     const isLacked = (op: string) => {
       const write = writeOf(op);
       if (write === undefined || op === version) return false;
+      // Another primary has carried it out again since: who holds that one says nothing of the first.
+      if (write.atMs - write.errMs > call.atMs + call.errMs) return false;
       if (shown === undefined) return true;
       // A quorum answers with the latest of what its members hold: the others are behind it, seen or not.
       return !covers(shown.shadow, write.shadow) && !(isQuorum && shown.wallMs >= write.wallMs);
