@@ -43,16 +43,20 @@ export async function benchServer(): Promise<void> {
   tellCapacity(ours.load, plain);
 }
 
-/** A thousand seats at the pace of a lesson: what they take of a core, how late heartbeats are, who is slandered. */
+/**
+ * A thousand seats at the pace of a lesson: what they take of a core, how late heartbeats are, who is slandered. A share
+ * of a core is the machine's as much as ours, so bare Socket.IO carries the same school afterwards.
+ */
 export async function benchSchool(): Promise<void> {
-  await withServer(async (server) => {
+  const { tickets, ours, verdicts } = await withServer(async (server) => {
     const { labs, tickets, joinMs } = await fill([server], school);
     let verdicts: readonly string[] = [];
     const measured = await load([server.origin], tickets, school.measureMs, async () => {
       verdicts = (await Promise.all(labs.map((lab) => verdictsOn(server, lab)))).flat();
     });
-    tellSchool({ ...measured, joinMs: joinMs + measured.joinMs }, verdicts);
+    return { tickets, ours: { ...measured, joinMs: joinMs + measured.joinMs }, verdicts };
   });
+  tellSchool(ours, await loadBare(tickets, ours), verdicts);
 }
 
 /** The hardest moment of a lesson: forty cities that all write, cut in two, with the teacher's console open. */
@@ -62,10 +66,7 @@ export async function benchCutClass(): Promise<void> {
     const lab = must(labs[0], "one lab");
     const sites = tickets.map(({ site }) => site);
     const watching = await openConsole(server, lab);
-    const share = async () => {
-      const { cpuSeconds, seconds } = await load([server.origin], tickets, cutClass.measureMs);
-      return (100 * cpuSeconds) / seconds;
-    };
+    const share = async () => coreShare(await load([server.origin], tickets, cutClass.measureMs));
     const whole = await share();
     await command(server, lab, { do: "partition", groups: [sites.slice(0, 20), sites.slice(20)] });
     const cut = await share();
@@ -152,15 +153,23 @@ function tellCapacity(ours: Load, plain: Load): void {
   });
 }
 
-function tellSchool(
-  { joinMs, cpuSeconds, seconds, repliesMs, longestMs, ownDelayMs }: Load,
-  verdicts: readonly string[],
-): void {
+function coreShare({ cpuSeconds, seconds }: Load): number {
+  return (100 * cpuSeconds) / seconds;
+}
+
+function tellSchool(ours: Load, plain: Load, verdicts: readonly string[]): void {
+  const { joinMs, repliesMs, longestMs, ownDelayMs } = ours;
   const line = { bench: "school", n: school.labs * school.seatsPerLab };
   emit({ ...line, metric: "joins", value: round(joinMs / 1000), unit: "s" });
-  emit({ ...line, metric: "core", value: round((100 * cpuSeconds) / seconds), unit: "% of a core" });
+  const [share, bareShare] = [coreShare(ours), coreShare(plain)];
+  emit({
+    ...{ ...line, metric: "core", value: round(share), unit: "% of a core", baseline: round(bareShare) },
+    ...{ ratio: ratio(share, bareShare), peer: peer("socket.io") },
+    notes: "baseline: bare, with as many messages of the same size",
+  });
   emit({
     ...{ ...line, metric: "heartbeatP95", value: round(quantile(repliesMs, 0.95)), unit: "ms" },
+    baseline: round(quantile(plain.repliesMs, 0.95)),
     notes: `with the lateness of the process that measures: ${round(ownDelayMs, 1)} ms in 95 of 100 looks`,
   });
   emit({ ...line, metric: "silence", value: round(longestMs), unit: "ms" });
