@@ -177,6 +177,12 @@ const labs: Readonly<Record<string, LabPicture>> = {
     ]),
     pods: [aPod([leader, ...copies])],
   }),
+  "screen-stopped-early": aLab({
+    lesson: aLesson(0, { step: "explain", question }, [
+      { result: aResult({ downMs: 2100, truth: null, isTooShort: true }) },
+    ]),
+    pods: [aPod([leader, ...copies])],
+  }),
   "screen-clock-result": aLab({
     lesson: aLesson(3, { step: "explain", question }, [
       ...results.slice(0, 3),
