@@ -5,9 +5,22 @@ import { failoversOf } from "../../../lib/history/outages/failovers";
 import { incidentsOf } from "../../../lib/history/outages/incidents";
 import { quantilesOf } from "../../../lib/history/outages/latencies";
 import { writesAndReadsOf } from "../../../lib/history/reads/stale-reads";
-import { availabilityOf, convergeMs, ninesOf } from "../../../lib/history/report";
+import { availabilityOf, convergeMs, ninesOf, reportOf } from "../../../lib/history/report";
 import type { TraceEvent } from "../../../lib/protocol/trace";
-import { arrival, detect, done, fault, invoke, type Line, notDone, role, traceOf, view } from "./events";
+import { resolveCluster } from "../../../lib/scenario/cluster";
+import {
+  arrival,
+  detect,
+  discard,
+  done,
+  fault,
+  invoke,
+  type Line,
+  notDone,
+  role,
+  traceOf,
+  view,
+} from "./events";
 
 function incidents(events: readonly TraceEvent[], lost: readonly string[] = []) {
   const ops = operationsOf(events);
@@ -197,6 +210,34 @@ test("a site whose clock is ahead has not told everything yet, and lacks nothing
     [105, "a", { ...arrival("append", "s:2", { a: 2 }, "s:1"), ...ahead }],
   );
   expect(writesAndReadsOf(events).staleReads(new Map())).toBe(0);
+});
+
+test("a write that an old primary carries out once more makes no earlier read stale", () => {
+  const events = traceOf(
+    [0, "coordinator", view("b", 2)],
+    [1, "b", invoke("s:1")],
+    [1, "b", arrival("append", "s:1", { b: 1 }, null, "s:1", "put", 2)],
+    [2, "b", done("s:1", "b", 2)],
+    [3, "b", arrival("append", "t:1", { b: 2 }, "s:1", "t:1", "put", 2)],
+    [20, "a", arrival("append", "s:1", { a: 1 }, null)],
+    [21, "b", { ...discard("s:1"), position: { epoch: 2, lsn: 1 } }],
+    // Told last, though it was asked before both.
+    [10, "c", invoke("r:1", "get")],
+    [11, "c", done("r:1", "b", 2, "get", "x", "t:1")],
+  );
+  expect(writesAndReadsOf(events).staleReads(new Map())).toBe(0);
+});
+
+test("by two clocks a copy may seem older than its write: that is a lag of nothing", () => {
+  const events = traceOf(
+    [10, "a", arrival("append", "s:1", { a: 1 }, null)],
+    [8, "b", arrival("apply", "s:1", { a: 1 }, null)],
+  );
+  const cluster = resolveCluster({});
+  if (!cluster.ok) throw new Error(cluster.error.expected);
+  const known = { scenario: "", seed: 1, config: cluster.value, digest: "", virtualMs: 20, sites: [] };
+  const { metrics } = reportOf({ ...known, events, authority: null, isProvisional: true }, []);
+  expect(metrics.replicationLagMs).toMatchObject({ p50: 0, n: 1 });
 });
 
 test("in a split every read lacks what the other side has saved", () => {
