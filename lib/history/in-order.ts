@@ -1,7 +1,11 @@
+import { limits } from "../protocol/limits";
 import type { TraceEvent } from "../protocol/trace";
 
 /** One node's events, and how many of them have their place. */
-type Account = { readonly events: TraceEvent[]; placed: number; isBusy: boolean };
+type Account = { readonly events: TraceEvent[]; placed: number };
+
+/** The sites of a pod, its coordinator and its edge. */
+const nodesMost = limits.sitesPerPod + 2;
 
 /**
  * A trace in the order in which things happened. A live one is kept as it arrived: the server's own events at once,
@@ -12,24 +16,27 @@ export function inCausalOrder(told: readonly TraceEvent[]): TraceEvent[] {
   const causeOf = causesIn(told);
   const accounts = new Map<string, Account>();
   for (const event of told) {
-    const account = accounts.get(event.site) ?? { events: [], placed: 0, isBusy: false };
+    const account = accounts.get(event.site) ?? { events: [], placed: 0 };
     account.events.push(event);
     accounts.set(event.site, account);
   }
   const placed = new Set<TraceEvent>();
+  /** Nodes whose next event waits for its cause. */
+  const waiting = new Set<Account>();
 
   function placeUpTo(last: TraceEvent | undefined): void {
     const account = accounts.get(last?.site ?? "");
-    // Causes in a circle are somebody's invention.
-    if (last === undefined || account === undefined || account.isBusy) return;
-    account.isBusy = true;
+    if (last === undefined || account === undefined) return;
+    // Causes in a circle, or through more nodes than a pod has, are somebody's invention.
+    if (waiting.has(account) || waiting.size === nodesMost) return;
+    waiting.add(account);
     while (!placed.has(last)) {
       const event = account.events[account.placed] ?? last;
       account.placed += 1;
       placeUpTo(causeOf(event));
       placed.add(event);
     }
-    account.isBusy = false;
+    waiting.delete(account);
   }
 
   // By the latest moment that each may have had, so that a view comes before what a site did about it.

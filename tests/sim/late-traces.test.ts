@@ -130,6 +130,16 @@ test("sites that each claim to have copied the other's write first keep all thei
   expect(inCausalOrder(told).map(({ atMs }) => atMs)).toEqual([3, 4, 1, 2]);
 });
 
+test("a file in which twenty thousand sites wait for each other is put in order whole", () => {
+  const told = Array.from({ length: 20_000 }, (_, n) =>
+    traceOf(
+      [n, `site-${n}`, arrival("apply", `s:${n + 1}`, {}, null)],
+      [n, `site-${n}`, arrival("append", `s:${n}`, {}, null)],
+    ),
+  ).flat();
+  expect(inCausalOrder(told).length).toBe(told.length);
+});
+
 test("a message that by the clocks arrives before it has left is drawn as arrived", () => {
   const [from, to] = [must(sites[0], "a site"), must(sites[1], "another")];
   const message = { from, to, msg: "append", size: 1 };
