@@ -69,8 +69,9 @@ export function createLackFinder(
       const { call, end } = read;
       const missing = (call.site === site ? lackedAt.get(call.id) : undefined) ?? missingFor(read, site);
       if (missing.length > 0) onJudged(read, lackedBy(read, missing));
+      if (!isOutOfOrder) continue;
       const again = listIn(judgedOnce, site);
-      if (isOutOfOrder && again.length < judgedAgainMost) again.push({ call, end, missing });
+      if (again.length < judgedAgainMost) again.push({ call, end, missing });
     }
   }
 
@@ -79,6 +80,12 @@ export function createLackFinder(
       const missing = [...new Set([...read.missing, ...missingFor(read, site)])];
       if (missing.length > 0) onJudged(read, lackedBy(read, missing));
     }
+  }
+
+  /** Everybody has told what happened before that moment. */
+  function judgeForGood(site: string, beforeMs: number): void {
+    judge(site, beforeMs);
+    judgeAgain(site, beforeMs);
   }
 
   function missingFor({ call, end }: Ended, site: string): readonly string[] {
@@ -157,15 +164,10 @@ export function createLackFinder(
       const reads = listIn(waiting, servedBy);
       reads.push(read);
       // Many at once, since each time all are gone through.
-      if ((reads[0]?.end.atMs ?? atMs) >= atMs - 2 * unaskedMs) return;
-      judge(servedBy, atMs - unaskedMs);
-      judgeAgain(servedBy, atMs - unaskedMs);
+      if ((reads[0]?.end.atMs ?? atMs) < atMs - 2 * unaskedMs) judgeForGood(servedBy, atMs - unaskedMs);
     },
     settle(nowMs) {
-      for (const site of waiting.keys()) {
-        judge(site, nowMs - silentMs);
-        judgeAgain(site, nowMs - silentMs);
-      }
+      for (const site of waiting.keys()) judgeForGood(site, nowMs - silentMs);
     },
   };
 }

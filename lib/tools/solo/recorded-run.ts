@@ -171,7 +171,7 @@ function againOf(header: RecordedPod["header"], events: readonly TraceEvent[]): 
   });
   const played = operations.slice(-operationsMost);
   const startMs = Math.max(0, (played[0]?.atMs ?? 0) - beforeMs);
-  const endMs = events.at(-1)?.atMs ?? 0;
+  const endMs = lastMsOf(events);
   const timeline = [...deedsOf(events), ...played]
     .map((deed) => ({ ...deed, atMs: Math.max(0, deed.atMs - startMs) }))
     .sort((a, b) => a.atMs - b.atMs);
