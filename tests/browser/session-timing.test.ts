@@ -9,12 +9,15 @@ const after = (timing: { after: (ms: number, run: () => void) => unknown }, ms: 
 afterEach(() => vi.unstubAllGlobals());
 
 test("timers ticked by a Worker fire in order, and cancelled ones never", async () => {
-  const timing = createWorkerTiming(now);
+  // All are asked for at one moment: a busy machine may let 35 ms pass between two lines.
+  let askedAt: number | null = now();
+  const timing = createWorkerTiming(() => askedAt ?? now());
   const fired: number[] = [];
   timing.after(40, () => fired.push(40));
   timing.after(5, () => fired.push(5));
   const cancel = timing.after(20, () => fired.push(20));
   cancel();
+  askedAt = null;
   await after(timing, 60);
   expect(fired).toEqual([5, 40]);
   timing.close();
