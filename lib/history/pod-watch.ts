@@ -21,6 +21,7 @@ import { createTally, type Tally } from "./tally";
 import { createJudge, createUnreportedWrites, type Judge, writesKept } from "./writes/judge";
 import { createMeetings, type Meeting } from "./writes/meetings";
 import { isLoss } from "./writes/standing";
+import { createWinners } from "./writes/winners";
 
 /** Everything that is known of a pod from its trace, kept as the trace grows: live, in a replay and in the simulator. */
 export type PodWatch = {
@@ -188,7 +189,7 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
         saved: saved.entries,
         rule,
         burnt,
-        write: judge.write,
+        winnerOver: createWinners(judge.write),
         cut: cuts.latest(),
         leaderAfter: reigns.after,
       },

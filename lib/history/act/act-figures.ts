@@ -5,13 +5,14 @@ import type { Outage } from "../../protocol/lab/picture";
 import type { CityLoss } from "../../protocol/lab/seat";
 import { listOf } from "../../protocol/words";
 import type { City } from "../../scenario/cities";
-import { type Cut, type Cuts, sideOf } from "../outages/cuts";
+import { type Cut, type Cuts, keptApart, sideOf } from "../outages/cuts";
 import { quantilesOf } from "../outages/latencies";
 import { lengthOf } from "../outages/outages";
 import { type Wait, worstOf } from "../outages/waits";
 import type { StaleReads } from "../reads/stale-reads";
 import type { Tally } from "../tally";
 import type { Judge, JudgedLoss, UnreportedWrites } from "../writes/judge";
+import { createWinners, type WinnerOver } from "../writes/winners";
 import type { Write } from "../writes/writes";
 import { lostBySide, mergesOf, type Saved, sidesOfCut, takenOutOf } from "./by-side";
 import type { Steps } from "./phases";
@@ -80,7 +81,16 @@ export function actFiguresOf(evidence: ActEvidence, nowMs: number): ActFigures {
       ...(unknownWrites > 0 && { unknownWrites }),
       ...{ leaderChanges: failovers, customersWaitMs: served.customersWaitMs },
       lostBy: mostFirst(evidence.lostBy),
-      cause: causeOf({ lost, savedAt, cut, rule, fast, slow, nameOf }),
+      cause: causeOf({
+        lost,
+        winnerOver: createWinners(judge.write),
+        savedAt,
+        cut,
+        rule,
+        fast,
+        slow,
+        nameOf,
+      }),
       ...{ staleReads, reads, conflicts: silentConflicts, writeP50Ms: served.writeP50Ms, refused, atOnce },
       ...distanceOf(saved),
       ...{ sides, gone: [...cuts.gone()], ...(fastClock !== null && { fastClock }) },
@@ -112,6 +122,7 @@ function mostFirst(lostBy: ActEvidence["lostBy"]): ActResult["lostBy"] {
 /** What a cause is found in. */
 type Circumstances = {
   readonly lost: readonly JudgedLoss[];
+  readonly winnerOver: WinnerOver;
   /** The site that acknowledged a write. */
   readonly savedAt: (op: string) => string;
   readonly cut: Cut | null;
@@ -142,9 +153,12 @@ function erasedBecause({ lost, savedAt, nameOf }: Circumstances): string {
   return `${nameOf(author)} had copied them to ${listOf(few.map(nameOf))} only`;
 }
 
-function overwrittenBecause({ lost, savedAt, cut, rule, fast, slow, nameOf }: Circumstances): string {
+function overwrittenBecause(found: Circumstances): string {
+  const { lost, winnerOver, cut, rule, fast, slow, nameOf } = found;
   if (rule === "crdt" || rule === "bounded")
     return "Of two plain values a CRDT keeps one, whenever they were written";
+  if (!rule.startsWith("lww"))
+    return "Cities wrote without seeing each other, and the rule did not keep it all";
   // A hybrid logical clock never orders a write before one that its site has seen, so clock skew loses
   // writes only across a cut.
   const [pace, wrong] = fast.length > 0 ? ["fast", fast] : ["slow", [...new Set(slow)]];
@@ -155,21 +169,26 @@ function overwrittenBecause({ lost, savedAt, cut, rule, fast, slow, nameOf }: Ci
     // In a large class more writes meet by chance than one city makes, and the clock is still what was broken.
     if (cut === null) return `${clock}, which cost ${slow.length}. Other writes met at the same instant`;
   }
-  const nameAt = (op: string) => sideOf(cut, savedAt(op))?.name ?? "";
-  const sides = lost.map(({ op }) => nameAt(op));
-  const losing = commonest(sides);
-  const winner = cut?.sides
-    .filter(({ name, lastMs }) => name !== losing && lastMs !== null)
-    .reduce<Cut["sides"][number] | null>((a, b) => ((a?.lastMs ?? 0) > (b.lastMs ?? 0) ? a : b), null);
-  const isOneSided = 3 * sides.filter((name) => name === losing).length >= 2 * sides.length;
-  const isAcross = ({ op, beatenAt }: JudgedLoss) =>
-    [...beatenAt.values()].some((by) => nameAt(by) !== "" && nameAt(by) !== nameAt(op));
-  if (losing !== "" && !isOneSided && 2 * lost.filter(isAcross).length > lost.length)
-    return "Neither side heard the other, and of each two writes the later one stays";
-  // Where both sides lost many writes, but not to each other, cities on the same side wrote concurrently.
-  if (losing === "" || !isOneSided || winner === null || winner === undefined)
+  const winners = lost.flatMap((write) => {
+    const winner = winnerOver(write);
+    if (winner === undefined || !keptApart(cut, write, winner)) return [];
+    return sideOf(cut, winner.author ?? "")?.name ?? [];
+  });
+  return concurrentBecause(lost.length, winners);
+}
+
+/** The cause where last write wins cost so many writes; `winners` has the side that won for each that a cut cost. */
+function concurrentBecause(lost: number, winners: readonly string[]): string {
+  if (winners.length === 0)
     return "Cities wrote at the same instant, and each time last write wins keeps one";
-  return `${winner.name} wrote later, so last write wins kept ${winner.name}’s writes`;
+  const side = commonest(winners);
+  const isOneSided = 3 * winners.filter((name) => name === side).length >= 2 * winners.length;
+  const because = isOneSided ? `${side} wrote later` : "Neither side heard the other";
+  if (2 * winners.length < lost)
+    return `${because}, which cost ${winners.length}. Other writes met at the same instant`;
+  return isOneSided
+    ? `${because}, so last write wins kept ${side}’s writes`
+    : `${because}, and of each two writes the later one stays`;
 }
 
 /** The site of each write that lost to an older one because that site's clock was slow. */

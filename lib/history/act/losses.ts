@@ -1,15 +1,15 @@
 import { opIdSchema, type SiteId, siteIdSchema } from "../../protocol/ids";
 import { type CityLoss, type LossReason, type LostWrite, lossesToldMost } from "../../protocol/lab/seat";
 import { recordedOperation } from "../operations";
-import { type Cut, sideOf } from "../outages/cuts";
+import { type Cut, keptApart, sideOf } from "../outages/cuts";
 import type { JudgedLoss } from "../writes/judge";
-import type { Write } from "../writes/writes";
+import type { WinnerOver } from "../writes/winners";
 import type { Saved } from "./by-side";
 
 /** What the reasons of losses are read from. */
 export type LossSources = {
   readonly lost: readonly JudgedLoss[];
-  readonly write: (op: string) => Write | undefined;
+  readonly winnerOver: WinnerOver;
   readonly saved: ReadonlyMap<string, Saved>;
   readonly cut: Cut | null;
   /** Which rule decides between concurrent writes. */
@@ -65,17 +65,14 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
     if (burnt.has(savedBy)) return { kind: "disk-lost", site: savedBy };
     return { kind: "not-copied", leader: savedBy, by: leaderAfter(savedBy, mineMs) };
   }
-  // The write that replaced it at the site that had acknowledged it; at other sites others may
-  // have replaced it first.
-  const { beatenAt } = write;
-  const winner = sources.write(beatenAt.get(savedBy) ?? [...beatenAt.values()].at(-1) ?? "");
+  const winner = sources.winnerOver(write);
   const by = siteIdSchema.safeParse(winner?.author);
   if (!by.success || winner === undefined) return { kind: "rule", by: null, rule };
-  const theirsMs = winner.atMs;
-  const winners = sideOf(cut, by.data);
-  const isAcross = winners !== undefined && winners !== sideOf(cut, savedBy);
-  if (isAcross) return { kind: "other-side", by: by.data, side: winners.name, mineMs, theirsMs };
   if (!rule.startsWith("lww")) return { kind: "rule", by: by.data, rule };
+  const theirsMs = winner.atMs;
+  // An older write won by its clock, and that is the reason then, cut or no cut.
+  const side = keptApart(cut, write, winner) && theirsMs >= write.atMs ? sideOf(cut, by.data) : undefined;
+  if (side !== undefined) return { kind: "other-side", by: by.data, side: side.name, mineMs, theirsMs };
   // How much further the winner's clock was ahead than the loser's, each measured against the observer's time.
   const aheadMs = winner.wallMs - theirsMs - (write.wallMs - write.atMs);
   return { kind: "overwritten", by: by.data, mineMs, theirsMs, aheadMs };

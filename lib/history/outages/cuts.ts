@@ -7,6 +7,7 @@ import type { ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import type { City } from "../../scenario/cities";
 import { isRead, siteOf } from "../outcomes";
+import type { Write } from "../writes/writes";
 
 /** What one side of a cut network saved while it was cut. */
 export type SideSaved = Side & {
@@ -113,6 +114,15 @@ export function sideOf<On extends Side>(
   site: string,
 ): On | undefined {
   return cut?.sides.find(({ sites }) => sites.includes(site as SiteId));
+}
+
+type Made = Pick<Write, "author" | "atMs">;
+
+/** Whether a cut lay between two writes: they were made on different sides, and neither both before it nor both after. */
+export function keptApart(cut: Cut | null, a: Made, b: Made): boolean {
+  const [here, there] = [sideOf(cut, a.author ?? ""), sideOf(cut, b.author ?? "")];
+  if (cut === null || here === undefined || there === undefined || here === there) return false;
+  return Math.max(a.atMs, b.atMs) >= cut.sinceMs && Math.min(a.atMs, b.atMs) < (cut.healedMs ?? Infinity);
 }
 
 /** Two acknowledgements that one primary at a time could not have given. */

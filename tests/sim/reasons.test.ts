@@ -1,0 +1,104 @@
+import { expect, test } from "vitest";
+import { createPodWatch } from "../../lib/history/pod-watch";
+import { cities } from "../../lib/scenario/cities";
+import { planOf } from "../../lib/scenario/plan";
+import { runPlan } from "../../lib/sim/run";
+
+const [cutMs, healMs, endMs] = [4_000, 8_000, 14_000];
+
+const under = (merge: string) => ({ mode: "active-active", merge });
+
+type Story = {
+  /** Between which two times all cities write, so often that their writes meet. */
+  readonly writing: readonly [number, number];
+  readonly size?: number;
+  readonly cluster?: object;
+  readonly mix?: object;
+  readonly faults?: readonly object[];
+};
+
+/** Cities with a cut between them: what their students and the wall are told of the writes that died. */
+function told({
+  writing: [fromMs, toMs],
+  size = 2,
+  cluster = under("lww"),
+  mix = { increment: 1 },
+  faults = [],
+}: Story) {
+  const room = cities.slice(0, size);
+  const sites = room.map(({ id }) => id);
+  const plan = planOf({
+    ...{ name: "reasons", seed: 1, durationMs: endMs, sites, network: { delayMs: 80 } },
+    cluster,
+    traffic: sites.map((site, i) => ({
+      ...{ session: `${site}.1`, site, everyMs: 300, fromMs: fromMs + 30 * i, toMs, mix, keys: ["votes"] },
+    })),
+    timeline: [
+      ...faults,
+      { atMs: cutMs, do: "partition", groups: [sites.slice(0, size / 2)] },
+      { atMs: healMs, do: "heal" },
+    ],
+  });
+  if (!plan.ok) throw new Error(plan.error.expected);
+  const watch = createPodWatch(room);
+  for (const event of runPlan(plan.value, { detail: "outline", checks: [] }).events) watch.add(event);
+  const losses = watch.losses(endMs);
+  const reasons = losses.map(({ why }) => why);
+  return {
+    losses,
+    reasons,
+    kinds: [...new Set(reasons.map(({ kind }) => kind))],
+    ...watch.act(endMs).result,
+  };
+}
+
+test("every vote of the side that lost is laid to the other side, not to the next vote of its own", () => {
+  const { reasons, kinds, cause } = told({ writing: [cutMs + 500, healMs - 500] });
+  expect(reasons).toHaveLength(10);
+  expect(kinds).toEqual(["other-side"]);
+  expect(cause).toMatch(/wrote later/);
+});
+
+test.each([
+  ["before", [1_000, cutMs - 500]],
+  ["after", [healMs + 2_000, endMs - 2_000]],
+] as const)("a cut is not blamed for votes that met %s it", (_, writing) => {
+  const { kinds, cause } = told({ writing });
+  expect(kinds).toEqual(["overwritten"]);
+  expect(cause).toMatch(/at the same instant/);
+});
+
+test("where most votes met by chance, the wall says how many the cut cost", () => {
+  const { reasons, cause } = told({ writing: [0, cutMs + 1_000] });
+  const across = reasons.filter(({ kind }) => kind === "other-side");
+  expect(cause).toBe(
+    `Frankfurt wrote later, which cost ${across.length}. Other writes met at the same instant`,
+  );
+});
+
+test("a side is not said to have written later where only its clock says so", () => {
+  const faults = [{ atMs: 500, do: "clock", site: "mumbai", skewMs: 5_000 }];
+  const { reasons } = told({ writing: [cutMs + 500, healMs - 500], faults });
+  const older = reasons.filter((why) => "theirsMs" in why && why.theirsMs < why.mineMs - 10);
+  expect(older.length).toBeGreaterThan(0);
+  for (const why of older) expect(why).toMatchObject({ kind: "overwritten", by: "mumbai", aheadMs: 5_000 });
+});
+
+test.each([
+  ["crdt", { put: 1 }],
+  ["revision-tree", { increment: 1 }],
+])("what %s dropped across a cut is not laid to last write wins", (merge, mix) => {
+  const { kinds, cause } = told({ writing: [cutMs + 500, healMs - 500], cluster: under(merge), mix });
+  expect(kinds).toEqual(["rule"]);
+  expect(cause).not.toMatch(/last write wins/);
+});
+
+test.each([
+  ["increment", under("lww")],
+  ["increment", { preset: "cassandra-one" }],
+  ["put", { preset: "cassandra-one" }],
+])("in a class no %s is said to be lost to its own city's next: %o", (f, cluster) => {
+  const { losses } = told({ writing: [0, healMs], mix: { [f]: 1 }, cluster, size: 6 });
+  expect(losses.length).toBeGreaterThan(10);
+  expect(losses.filter(({ savedBy, why }) => "by" in why && (why.by ?? savedBy) === savedBy)).toEqual([]);
+});
