@@ -147,33 +147,30 @@ export function lossWords(
   nameOf: NameOf,
 ): readonly [string, string] {
   const its = `${nameOf(city)}’s ${nounOf(f)}`;
+  const only = (copies?: number) =>
+    `Only ${nameOf(savedBy)}${copies ? ` and ${copies} more` : ""} had ${its}.`;
   switch (why.kind) {
     case "not-copied": {
       const then = why.by === null ? "Then the others went on" : `Then ${nameOf(why.by)} led`;
-      return [
-        isCut ? `${its} never crossed the cut.` : `Only ${nameOf(savedBy)} had ${its}.`,
-        `${then}, without it.`,
-      ];
+      return [isCut ? `${its} never crossed the cut.` : only(why.copies), `${then}, without it.`];
     }
     case "other-side":
       return [`${its} was saved on one side.`, `${nameOf(why.by)} wrote on the other, and that was kept.`];
-    case "overwritten":
-      if (f === "delete" && why.theirsMs < why.mineMs && why.aheadMs <= 100) {
-        return [
-          "The deletion had been forgotten.",
-          "Whoever had never heard of it brought the old value back.",
-        ];
-      }
-      return [
-        `${nameOf(why.by)} had not seen ${its}.`,
-        why.aheadMs > 100
-          ? "Its clock was fast, so its write won."
-          : "It wrote later, and the later one won.",
-      ];
+    case "overwritten": {
+      const unseen = `${nameOf(why.by)} had not seen ${its}.`;
+      if (why.theirsMs >= why.mineMs) return [unseen, "It wrote later, and the later one won."];
+      if (why.aheadMs > 100) return [unseen, "Its clock was ahead, so its older write won."];
+      return f === "delete"
+        ? ["The deletion had been forgotten.", "Whoever had never heard of it brought the old value back."]
+        : [unseen, "They wrote at the same time, and one was kept."];
+    }
     case "rule":
       return [`Two cities wrote without seeing each other.`, `The rule did not keep ${its}.`];
     case "disk-lost":
-      return [`Only ${nameOf(why.site)} had ${its}.`, "Then its disk was lost."];
+      return [
+        only(why.copies),
+        why.copies ? "Then its disk was lost, and no copy lasted." : "Then its disk was lost.",
+      ];
     default:
       return unreachable(why);
   }

@@ -1,9 +1,10 @@
 "use client";
 import { useEffect, useState } from "react";
 import { unreachable } from "@/lib/kernel/assert";
+import { sideInside } from "@/lib/protocol/words";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { later } from "../_kit/later";
-import { type NameOf, sideInside } from "../_site/names";
+import type { NameOf } from "../_site/names";
 import { DoButton, FooterButton } from "./do-button";
 import { Frame, Headline } from "./frame";
 import { Me, markOf } from "./me";

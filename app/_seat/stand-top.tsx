@@ -1,6 +1,7 @@
 import { isServedAcross } from "@/lib/protocol/deciders";
+import { sideInside } from "@/lib/protocol/words";
 import { riftHeadline } from "../_screen/words";
-import { listWords, type NameOf, sideInside } from "../_site/names";
+import { listWords, type NameOf } from "../_site/names";
 import { SiteMark } from "../_site/site-mark";
 import { Headline, Say } from "./frame";
 import { SideBanner } from "./side-banner";

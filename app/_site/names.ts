@@ -28,11 +28,6 @@ export function namesOfClass(lab: LabPicture | null): NameOf {
   };
 }
 
-/** The name of a side within a sentence: "the rest", but "North". */
-export function sideInside(name: string): string {
-  return name.replace(/^The /, "the ");
-}
-
 /** "Mumbai, Pune and Delhi". */
 export function listWords(words: readonly string[]): string {
   if (words.length < 2) return words[0] ?? "";

@@ -1,4 +1,4 @@
-import { type Cluster, mergeName } from "../protocol/cluster";
+import { type Cluster, isByUpdates, mergeName } from "../protocol/cluster";
 import { hasNoLog, isDecidedBySites } from "../protocol/deciders";
 import type { SiteId } from "../protocol/ids";
 import type { View } from "../protocol/view";
@@ -63,6 +63,7 @@ export function announce(turn: Turn): void {
       members: members.slice(),
       mode: cluster.mode,
       merge: mergeName(cluster),
+      ...(isByUpdates(cluster) && { byUpdates: true }),
       phase,
       reason,
     },

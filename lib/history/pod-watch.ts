@@ -124,7 +124,7 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
   const saved = createRecent<string, Saved>(writesKept);
   let savedBy: Record<string, number> = {};
   /** Sites whose disks were lost. */
-  const burnt = new Set<string>();
+  const burntMs = new Map<string, number>();
   const knownAt = createRecent<string, number>(writesKept);
   /** Losses of which the trace may no longer tell: the latest of them, and how many there were of each city's. */
   let recalled: readonly CityLoss[] = [];
@@ -188,7 +188,7 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
         lost,
         saved: saved.entries,
         rule,
-        burnt,
+        burntMs,
         winnerOver: createWinners(judge.write),
         cut: cuts.latest(),
         leaderAfter: reigns.after,
@@ -205,9 +205,10 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
   return {
     add(event) {
       for (const part of parts) part.add(event);
-      if (event.kind === "view") rule = event.merge;
+      if (event.kind === "view") rule = event.byUpdates ? "most-updates" : event.merge;
       else if (event.kind === "role") roles.set(event.site, event.role);
-      else if (event.kind === "fault" && isDiskLoss(event)) burnt.add(siteOf(event.fields) ?? "");
+      else if (event.kind === "fault" && isDiskLoss(event))
+        burntMs.set(siteOf(event.fields) ?? "", event.atMs);
       else if (event.kind === "note" && event.site === "coordinator" && event.counted !== undefined)
         goOnFrom(event.counted);
       const operation = ops.add(event);

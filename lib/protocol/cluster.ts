@@ -199,6 +199,11 @@ export function mergeName({ merge, lww }: Pick<Cluster, "merge" | "lww">): strin
   return isByField ? `${merge} by field` : merge;
 }
 
+/** True where of two versions the one with more updates wins, whichever is later. */
+export function isByUpdates({ merge, lww }: Pick<Cluster, "merge" | "lww">): boolean {
+  return merge === "lww" && (lww.order === "couchbase" || lww.order === "active-directory");
+}
+
 /** How much shorter than `detector.timeoutMs` a lease is for its holder, in ms. */
 export const leaseMarginMs = 500;
 

@@ -139,6 +139,8 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     mode: z.string(),
     /** The rule that decides between concurrent writes from now on, where there are several writers. */
     merge: z.string(),
+    /** Only where `lww` asks first which version has had more updates, and then the clock. */
+    byUpdates: z.optional(z.literal(true)),
     phase: z.string(),
     reason: z.string(),
   }),

@@ -27,3 +27,8 @@ export function listOf(names: readonly string[]): string {
 export function placeOf({ epoch, lsn }: Position): string {
   return lsn === 0 ? "an empty log" : `epoch ${epoch}, write ${lsn}`;
 }
+
+/** The name of a side within a sentence: "the rest", but "North". */
+export function sideInside(name: string): string {
+  return name.replace(/^The /, "the ");
+}

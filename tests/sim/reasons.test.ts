@@ -4,7 +4,7 @@ import { cities } from "../../lib/scenario/cities";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 
-const [cutMs, healMs, endMs] = [4_000, 8_000, 14_000];
+const [cutMs, healMs, endMs] = [4_000, 12_000, 18_000];
 
 const under = (merge: string) => ({ mode: "active-active", merge });
 
@@ -35,7 +35,11 @@ function told({
     })),
     timeline: [
       ...faults,
-      { atMs: cutMs, do: "partition", groups: [sites.slice(0, size / 2)] },
+      {
+        atMs: cutMs,
+        do: "partition",
+        groups: [sites.slice(0, size / 2), [...sites.slice(size / 2), "coordinator"]],
+      },
       { atMs: healMs, do: "heal" },
     ],
   });
@@ -54,7 +58,7 @@ function told({
 
 test("every vote of the side that lost is laid to the other side, not to the next vote of its own", () => {
   const { reasons, kinds, cause } = told({ writing: [cutMs + 500, healMs - 500] });
-  expect(reasons).toHaveLength(10);
+  expect(reasons).toHaveLength(24);
   expect(kinds).toEqual(["other-side"]);
   expect(cause).toMatch(/wrote later/);
 });
@@ -85,10 +89,11 @@ test("a side is not said to have written later where only its clock says so", ()
 });
 
 test.each([
-  ["crdt", { put: 1 }],
-  ["revision-tree", { increment: 1 }],
-])("what %s dropped across a cut is not laid to last write wins", (merge, mix) => {
-  const { kinds, cause } = told({ writing: [cutMs + 500, healMs - 500], cluster: under(merge), mix });
+  ["a CRDT", { put: 1 }, under("crdt")],
+  ["a revision tree", { increment: 1 }, under("revision-tree")],
+  ["the count of updates", { increment: 1 }, { preset: "couchbase-xdcr" }],
+])("what %s dropped across a cut is not laid to last write wins", (_, mix, cluster) => {
+  const { kinds, cause } = told({ writing: [cutMs + 500, healMs - 500], cluster, mix });
   expect(kinds).toEqual(["rule"]);
   expect(cause).not.toMatch(/last write wins/);
 });
@@ -101,4 +106,25 @@ test.each([
   const { losses } = told({ writing: [0, healMs], mix: { [f]: 1 }, cluster, size: 6 });
   expect(losses.length).toBeGreaterThan(10);
   expect(losses.filter(({ savedBy, why }) => "by" in why && (why.by ?? savedBy) === savedBy)).toEqual([]);
+});
+
+/** Of six cities the leader and two more are cut off from the coordinator, for longer than it waits. */
+const leaderCutOff = {
+  size: 6,
+  cluster: { preset: "postgres-async", fencing: [] },
+  writing: [cutMs, healMs],
+} as const;
+
+test("copies that were rewound after the heal had still been made", () => {
+  const { reasons, cause } = told(leaderCutOff);
+  expect(reasons.at(0)).toMatchObject({ kind: "not-copied", leader: "mumbai", copies: 2 });
+  expect(cause).toMatch(/^Mumbai had copied them to \w+ and \w+ only$/);
+});
+
+test("a disk that was lost before a write was made is not why that write is gone", () => {
+  const faults = [
+    { atMs: 300, do: "crash", site: "mumbai", disk: "lost" },
+    { atMs: 500, do: "restart", site: "mumbai" },
+  ];
+  expect(told({ ...leaderCutOff, faults }).kinds).toEqual(["not-copied"]);
 });

@@ -2,8 +2,9 @@ import type { ReactNode } from "react";
 import { unreachable } from "@/lib/kernel/assert";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { LostWrite } from "@/lib/protocol/lab/seat";
+import { sideInside } from "@/lib/protocol/words";
 import { seconds } from "../../_kit/format";
-import { type NameOf, sideInside } from "../../_site/names";
+import type { NameOf } from "../../_site/names";
 import { ClockPicture } from "./clock-picture";
 
 /** Why one saved write is gone: a few words, a picture, one sentence. */
@@ -28,12 +29,18 @@ export function whyLost(
       const by = why.by ?? (now === why.leader ? null : now);
       const next = by === null ? null : nameOf(by);
       const then = by === null ? "The others go on" : by === me ? "You lead now" : `${next} leads now`;
+      const [title, had, said] =
+        why.copies === undefined
+          ? ["had not copied it", `${leader} alone had it`, "before another city had it"]
+          : [
+              "had copied it to too few",
+              `Only ${why.copies + 1} cities had it`,
+              `and only ${why.copies} more got it`,
+            ];
       return {
-        title: `${leader} had not copied it`,
-        picture: (
-          <LogPicture old={leader} next={next} aloud={`${leader} alone had it. ${then}, without it.`} />
-        ),
-        text: `${leader} said “saved” before another city had it. ${then}, without it.`,
+        title: `${leader} ${title}`,
+        picture: <LogPicture old={leader} next={next} aloud={`${had}. ${then}, without it.`} />,
+        text: `${leader} said “saved” ${said}. ${then}, without it.`,
       };
     }
     case "overwritten":
@@ -58,8 +65,8 @@ export function whyLost(
     case "disk-lost":
       return {
         title: `${who(why.site)} lost ${why.site === me ? "your" : "its"} disk`,
-        picture: <DiskPicture owner={who(why.site)} aloud="It was on one disk, and that disk is gone." />,
-        text: `It was saved by ${savedBy === me ? "you" : nameOf(savedBy)}, and no other disk had it.`,
+        picture: <DiskPicture owner={who(why.site)} aloud="It was on a disk that is gone." />,
+        text: `It was saved by ${savedBy === me ? "you" : nameOf(savedBy)}, and ${why.copies === undefined ? "no other disk had it" : "its copies are gone too"}.`,
       };
     default:
       return unreachable(why);

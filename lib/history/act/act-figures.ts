@@ -3,7 +3,7 @@ import type { ActResult } from "../../protocol/lab/lesson";
 import type { Measures } from "../../protocol/lab/measures";
 import type { Outage } from "../../protocol/lab/picture";
 import type { CityLoss } from "../../protocol/lab/seat";
-import { listOf } from "../../protocol/words";
+import { listOf, sideInside } from "../../protocol/words";
 import type { City } from "../../scenario/cities";
 import { type Cut, type Cuts, keptApart, sideOf } from "../outages/cuts";
 import { quantilesOf } from "../outages/latencies";
@@ -15,6 +15,7 @@ import type { Judge, JudgedLoss, UnreportedWrites } from "../writes/judge";
 import { createWinners, type WinnerOver } from "../writes/winners";
 import type { Write } from "../writes/writes";
 import { lostBySide, mergesOf, type Saved, sidesOfCut, takenOutOf } from "./by-side";
+import { copiesOf } from "./losses";
 import type { Steps } from "./phases";
 import { type Service, shareOf } from "./service";
 import type { VotesUnderLww } from "./votes";
@@ -146,7 +147,7 @@ function causeOf(found: Circumstances): string | null {
 /** The cause where writes had too few copies when their site failed or was deposed. */
 function erasedBecause({ lost, savedAt, nameOf }: Circumstances): string {
   const author = commonest(lost.map(({ op }) => savedAt(op)));
-  const others = lost.map(({ holders }) => [...holders].filter((site) => site !== author));
+  const others = lost.map((write) => copiesOf(write, savedAt(write.op)));
   if (2 * others.filter((sites) => sites.length === 0).length >= lost.length)
     return `${nameOf(author)} had copied them to nobody`;
   const few = others.reduce((a, b) => (b.length > a.length ? b : a));
@@ -157,6 +158,7 @@ function overwrittenBecause(found: Circumstances): string {
   const { lost, winnerOver, cut, rule, fast, slow, nameOf } = found;
   if (rule === "crdt" || rule === "bounded")
     return "Of two plain values a CRDT keeps one, whenever they were written";
+  if (rule === "most-updates") return "Of two versions the one with more updates stays, whichever is later";
   if (!rule.startsWith("lww"))
     return "Cities wrote without seeing each other, and the rule did not keep it all";
   // A hybrid logical clock never orders a write before one that its site has seen, so clock skew loses
@@ -187,7 +189,7 @@ function concurrentBecause(lost: number, winners: readonly string[]): string {
   if (2 * winners.length < lost)
     return `${because}, which cost ${winners.length}. Other writes met at the same instant`;
   return isOneSided
-    ? `${because}, so last write wins kept ${side}’s writes`
+    ? `${because}, so last write wins kept ${sideInside(side)}’s writes`
     : `${because}, and of each two writes the later one stays`;
 }
 

@@ -16,8 +16,8 @@ export type LossSources = {
   readonly rule: string;
   /** Who led after a site that led at a time; null where nobody did. */
   readonly leaderAfter: (site: SiteId, atMs: number) => SiteId | null;
-  /** Sites whose disks were lost. */
-  readonly burnt: ReadonlySet<string>;
+  /** When each site's disk was last lost. */
+  readonly burntMs: ReadonlyMap<string, number>;
   /** When it was first known that a write is gone. */
   readonly knownAtMs: (op: string) => number;
 };
@@ -60,15 +60,20 @@ export function lossesOf(sources: LossSources): readonly CityLoss[] {
 }
 
 function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: LossSources): LossReason {
-  const { cut, leaderAfter, rule, burnt } = sources;
+  const { cut, leaderAfter, rule, burntMs } = sources;
   if (write.fate === "erased") {
-    if (burnt.has(savedBy)) return { kind: "disk-lost", site: savedBy };
-    return { kind: "not-copied", leader: savedBy, by: leaderAfter(savedBy, mineMs) };
+    const copies = copiesOf(write, savedBy).length;
+    const copied = copies > 0 && { copies };
+    const isBurnt = !write.discarded && (burntMs.get(savedBy) ?? -1) >= write.atMs - write.errMs;
+    if (isBurnt) return { kind: "disk-lost", site: savedBy, ...copied };
+    return { kind: "not-copied", leader: savedBy, by: leaderAfter(savedBy, mineMs), ...copied };
   }
   const winner = sources.winnerOver(write);
   const by = siteIdSchema.safeParse(winner?.author);
   if (!by.success || winner === undefined) return { kind: "rule", by: null, rule };
-  if (!rule.startsWith("lww")) return { kind: "rule", by: by.data, rule };
+  // Some vendors let a deletion beat whatever was written meanwhile.
+  const isByClock = rule.startsWith("lww") && !(winner.f === "delete" && winner.wallMs < write.wallMs);
+  if (!isByClock) return { kind: "rule", by: by.data, rule };
   const theirsMs = winner.atMs;
   // An older write won by its clock, and that is the reason then, cut or no cut.
   const side = keptApart(cut, write, winner) && theirsMs >= write.atMs ? sideOf(cut, by.data) : undefined;
@@ -76,6 +81,11 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
   // How much further the winner's clock was ahead than the loser's, each measured against the observer's time.
   const aheadMs = winner.wallMs - theirsMs - (write.wallMs - write.atMs);
   return { kind: "overwritten", by: by.data, mineMs, theirsMs, aheadMs };
+}
+
+/** The other sites that a write had reached, whether they still have it or not. */
+export function copiesOf({ holders, formerHolders }: JudgedLoss, savedBy: string): readonly string[] {
+  return [...new Set([...holders, ...formerHolders])].filter((site) => site !== savedBy);
 }
 
 /** Of each city's losses the last ones: as many as its student is told of. */

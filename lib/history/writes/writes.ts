@@ -59,6 +59,8 @@ export type Write = {
   readonly beatenAt: Map<string, string>;
   /** Sites that have it on a disk that was not lost since. */
   readonly holders: Set<string>;
+  /** Sites that had it and took it out of their history, or lost their disk. */
+  formerHolders: readonly string[];
   /** True once a site took it out of its history, unless a site took it in again or the primary has it. */
   discarded: boolean;
   /** Beyond the end of the log with which the present reign began: lost, even if a site still holds it. */
@@ -217,7 +219,7 @@ export function createWriteLog(): WriteLog {
     const write = lifeOf(op, position.epoch);
     if (write === undefined) return;
     changed.add(write.key);
-    write.holders.delete(site);
+    takeFrom(site, write);
     write.discarded = !isWithPrimary(write);
   }
 
@@ -282,7 +284,7 @@ export function createWriteLog(): WriteLog {
   function loseDisk(site: string, atMs: number): void {
     burntMs.set(site, atMs);
     for (const write of [...lives.values()].flat()) {
-      const isTouched = write.holders.delete(site);
+      const isTouched = takeFrom(site, write);
       if (write.beatenAt.delete(site) || isTouched) changed.add(write.key);
     }
   }
@@ -359,6 +361,7 @@ function writeIn(event: Arrival, n: number, era: Era | null): Write {
     yieldedTo: new Set(),
     beatenAt: new Map(),
     holders: new Set(),
+    formerHolders: [],
     discarded: false,
     absent: false,
   };
@@ -372,6 +375,13 @@ function keptOf(lives: readonly Write[]): Write | undefined {
   if (lives.length < 2) return lives[0];
   const latest = [...lives].sort((a, b) => b.epoch - a.epoch);
   return latest.find(({ discarded }) => !discarded) ?? latest[0];
+}
+
+/** False where the site did not have it. */
+function takeFrom(site: string, write: Write): boolean {
+  const had = write.holders.delete(site);
+  if (had) write.formerHolders = [...write.formerHolders, site];
+  return had;
 }
 
 /** True when `earlier` had happened before `later`, as far as the site or the session of `later` could know. */

@@ -36,10 +36,13 @@ export function seedOf(pod: PodId, openedAtMs: number): number {
 export const placedSchema = z.object({ incarnation: z.int().check(z.gte(1)), place: placeSchema });
 export type Placed = z.infer<typeof placedSchema>;
 
+/** How many other cities it had reached; absent where none. */
+const copies = z.optional(z.int());
+
 /** Why a saved write is gone. `by` is the city whose write or log stands in its place. */
 const lossReasonSchema = z.discriminatedUnion("kind", [
-  /** The leader answered before any other city had it, and another leads now. */
-  z.object({ kind: z.literal("not-copied"), leader: siteIdSchema, by: z.nullable(siteIdSchema) }),
+  /** The leader answered before the city had it that leads now. */
+  z.object({ kind: z.literal("not-copied"), leader: siteIdSchema, by: z.nullable(siteIdSchema), copies }),
   /**
    * A write that had not seen this one won by its time stamp. Times are true ones; `aheadMs` is how fast
    * the winner's clock was, so that an older write can have looked newer.
@@ -51,7 +54,7 @@ const lossReasonSchema = z.discriminatedUnion("kind", [
     theirsMs: z.number(),
     aheadMs: z.number(),
   }),
-  /** The same in a cut network: everything the winner's side had saved stands, nothing of this side's. */
+  /** The same in a cut network: a later write of another side won. */
   z.object({
     kind: z.literal("other-side"),
     by: siteIdSchema,
@@ -65,8 +68,8 @@ const lossReasonSchema = z.discriminatedUnion("kind", [
     by: z.nullable(siteIdSchema),
     rule: z.string().check(z.maxLength(32)),
   }),
-  /** The only disk that held it was lost. */
-  z.object({ kind: z.literal("disk-lost"), site: siteIdSchema }),
+  /** The disk of the site that saved it was lost, and no copy outlived that. */
+  z.object({ kind: z.literal("disk-lost"), site: siteIdSchema, copies }),
 ]);
 export type LossReason = z.infer<typeof lossReasonSchema>;
 
