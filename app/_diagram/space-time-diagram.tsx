@@ -13,6 +13,9 @@ const tints = ["fill-ice", "fill-sand", "fill-heath"] as const;
 /** Words keep clear of the lines that they stand on. */
 const halo = "fill-text stroke-canvas [paint-order:stroke] [stroke-width:5px] [stroke-linejoin:round]";
 
+/** On a wider screen, which is a projector, the sheet is enlarged: words and strokes grow with it. */
+const sheetPx = 1376;
+
 /** A line for each machine, messages as slanted strokes: what led to a loss in ink, all else pale. */
 export function SpaceTimeDiagram({
   piece,
@@ -33,8 +36,9 @@ export function SpaceTimeDiagram({
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const clip = useId();
-  const width = size?.width ?? 0;
-  const height = size?.height ?? 0;
+  const scale = Math.max(1, (size?.width ?? 0) / sheetPx);
+  const width = (size?.width ?? 0) / scale;
+  const height = (size?.height ?? 0) / scale;
   const left = width < 700 ? 92 : 136;
   const nearClients = piece.lives[0]?.saved?.node ?? null;
   const layout = layoutOf(piece, sites, nearClients, { width, height, left });
@@ -61,6 +65,7 @@ export function SpaceTimeDiagram({
                 <path d={cliff} className="fill-ice-cliff" />
               </g>
             ))}
+            <SideNames layout={layout} />
             {piece.lives.map((life) => (
               <LifeLine
                 key={life.op}
@@ -96,7 +101,7 @@ export function SpaceTimeDiagram({
           ))}
         </svg>
       )}
-      <Touch layout={layout} onChoose={onChoose} onMove={onMove} />
+      <Touch layout={layout} scale={scale} onChoose={onChoose} onMove={onMove} />
     </div>
   );
 }
@@ -106,9 +111,13 @@ const clickPx = 6;
 /** Takes what a pointer does to the sheet. The list below it does the same for a keyboard. */
 function Touch({
   layout,
+  scale,
   onChoose,
   onMove,
-}: Pick<Parameters<typeof SpaceTimeDiagram>[0], "onChoose" | "onMove"> & { readonly layout: DiagramLayout }) {
+}: Pick<Parameters<typeof SpaceTimeDiagram>[0], "onChoose" | "onMove"> & {
+  readonly layout: DiagramLayout;
+  readonly scale: number;
+}) {
   const held = useRef<{ x: number; moved: number } | null>(null);
   const { left, x, rows } = layout;
   const msOf = (px: number) => px / (x(1) - x(0));
@@ -126,14 +135,14 @@ function Touch({
         const hold = held.current;
         if (hold === null || clientX === hold.x) return;
         hold.moved += Math.abs(clientX - hold.x);
-        if (hold.moved > clickPx) onMove(msOf(hold.x - clientX));
+        if (hold.moved > clickPx) onMove(msOf((hold.x - clientX) / scale));
         hold.x = clientX;
       }}
       onPointerUp={({ clientX, clientY, currentTarget }) => {
         const isClick = (held.current?.moved ?? 0) <= clickPx;
         held.current = null;
         const frame = currentTarget.getBoundingClientRect();
-        const [atX, atY] = [clientX - frame.left, clientY - frame.top];
+        const [atX, atY] = [(clientX - frame.left) / scale, (clientY - frame.top) / scale];
         if (!isClick || atX < left) return;
         const far = ({ y }: { readonly y: number }) => Math.abs(y - atY);
         const row = rows.reduce((best, each) => (far(each) < far(best) ? each : best));
@@ -184,6 +193,28 @@ function Lines({ piece, layout }: Drawn) {
       })}
     </>
   );
+}
+
+/** The name of each side in a corner of its ground, where it has the room; a city alone is named by its line. */
+function SideNames({ layout: { grounds, rows, right } }: Pick<Drawn, "layout">) {
+  return grounds.map(({ x, y, width, height, name }, i) => {
+    const own = rows.filter((row) => row.y > y && row.y < y + height);
+    const end = Math.min(right, x + width) - 8;
+    const isTop = grounds[i + 1]?.x === x;
+    const room = isTop ? (own[0]?.y ?? y) - y : y + height - (own.at(-1)?.y ?? y);
+    if (own.length < 2 || room < 24 || end - x < 120) return null;
+    return (
+      <text
+        key={`${x} ${y}`}
+        x={end}
+        y={isTop ? y + 17 : y + height - 5}
+        textAnchor="end"
+        className="fill-text text-note font-strong"
+      >
+        {name}
+      </text>
+    );
+  });
 }
 
 /** The more there are, the paler each. */
@@ -260,6 +291,8 @@ function LifeLine({
   const at = saved === null ? null : { x: x(saved.atMs), y: y(saved.node) ?? 0 };
   const from = asked === null ? null : { x: x(asked.atMs), y: y(asked.node) ?? 0 };
   const words = `${halo} text-words font-city`;
+  // Asked for where it is saved, it is one point with one name.
+  const isOwn = saved?.node === asked?.node;
   const who = nameOf(session.replace(/\..*$/, ""));
   return (
     <>
@@ -268,8 +301,13 @@ function LifeLine({
         <>
           <circle cx={from.x} cy={from.y} r="8" className="fill-text" />
           {isAlone && (
-            <text x={within(from.x, layout, 60)} y={from.y + 26} textAnchor="middle" className={words}>
-              {f === "get" ? `${who} reads` : `${who}’s ${nounOf(f)}`}
+            <text
+              x={within(from.x, layout, isOwn ? 100 : 60)}
+              y={from.y + 26}
+              textAnchor="middle"
+              className={words}
+            >
+              {f === "get" ? `${who} reads` : `${who}’s ${nounOf(f)}${isOwn ? ", saved" : ""}`}
             </text>
           )}
         </>
@@ -286,7 +324,7 @@ function LifeLine({
       {at !== null && (
         <>
           <circle cx={at.x} cy={at.y} r="8" className="fill-text" />
-          {isAlone && (
+          {isAlone && !isOwn && (
             <text x={within(at.x - 34, layout, 24)} y={at.y + 26} textAnchor="middle" className={words}>
               saved
             </text>

@@ -97,9 +97,12 @@ export function Why({
     pan(middle - half, middle + half);
   }
   return (
-    <main className="mx-auto min-h-dvh w-full max-w-[100rem] px-8 py-6 max-lg:px-4">
+    <main className="mx-auto min-h-dvh w-full max-w-[120rem] px-8 py-6 max-lg:px-4">
       <header className="flex flex-wrap items-start justify-between gap-x-6 gap-y-3">
-        <h1 className="min-h-[2em] font-strong text-headline max-lg:text-title" aria-live="polite">
+        <h1
+          className="min-h-[2em] font-strong text-headline max-lg:text-title min-[112rem]:text-[3.5rem]"
+          aria-live="polite"
+        >
           {look.say(piece).map((sentence) => (
             <span key={sentence} className="block">
               {sentence}
@@ -120,7 +123,7 @@ export function Why({
       {loss !== undefined && loss.count > 1 && (
         <p className="mt-2 text-words text-muted">{loss.count - 1} more went with it.</p>
       )}
-      <div className="mt-3 h-[min(34rem,62dvh)] min-h-80">
+      <div className="mt-3 h-[min(46rem,62dvh)] min-h-80">
         {piece !== null && (
           <SpaceTimeDiagram
             piece={piece}

@@ -87,3 +87,22 @@ test("of a chosen event everything that had reached it is its past, and only who
   // Frankfurt is cut off and down: nobody there can know of it.
   expect(of("future").some(({ from }) => from === "frankfurt")).toBe(false);
 });
+
+test("votes that were added to one another are gone together, when the other side's total arrives", () => {
+  const sites = ["frankfurt", "lagos"];
+  const run = createSoloRun({
+    ...{ ...scenario, sites, cluster: { preset: "dynamodb-global-tables" } },
+    traffic: sites.map((site, i) => ({
+      ...{ session: `${site}.1`, site, everyMs: 500, fromMs: 2100 + 200 * i, toMs: 5000 },
+      ...{ mix: { increment: 1 }, keys: ["votes"] },
+    })),
+  });
+  run.advance(2000);
+  run.perform({ do: "partition", groups: [[frankfurt]] });
+  run.advance(6000);
+  run.perform({ do: "heal" });
+  run.advance(9000);
+  const { losses } = run.stops();
+  expect(losses).toMatchObject([{ savedBy: "frankfurt", count: 6, why: { kind: "other-side" } }]);
+  expect(losses[0]?.goneAtMs).toBeGreaterThan(6000);
+});

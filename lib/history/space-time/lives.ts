@@ -1,3 +1,4 @@
+import { covers } from "../../clock/vector";
 import { faultsAfter } from "../../faults/holding";
 import { type Side, sidesOf } from "../../faults/sides";
 import { type FaultState, noFaults } from "../../protocol/faults";
@@ -7,6 +8,7 @@ import type { Vector } from "../../protocol/vector";
 import type { Role } from "../../protocol/view";
 import type { City } from "../../scenario/cities";
 import { type Arrival, type EventOf, isArrival, isCompletion, isDiskLoss, siteOf } from "../outcomes";
+import { isWhole } from "../writes/write-kind";
 
 /** A point on a line of time. */
 export type TimePoint = { readonly node: string; readonly atMs: number; readonly e: number };
@@ -22,7 +24,7 @@ export type Life = {
   /** How many other sites ever had it. */
   readonly copies: number;
   readonly answered: (TimePoint & { readonly vc: Vector }) | null;
-  /** Where a site no longer had it or no longer showed it, and everything that had led to that. */
+  /** Where a site no longer had it, nor a total that it was in, and everything that had led to that. */
   readonly gone: (TimePoint & { readonly vc: Vector }) | null;
 };
 
@@ -37,24 +39,24 @@ export function createLives(): Lives {
   const naming = new Map<string, TraceEvent[]>();
   const reigns: EventOf<"role">[] = [];
   const burnt: TraceEvent[] = [];
+  const values = createValues();
 
-  function note(op: string | null, event: TraceEvent): void {
-    if (op === null) return;
+  function note(op: string, event: TraceEvent): void {
     const events = naming.get(op);
     if (events === undefined) naming.set(op, [event]);
     else events.push(event);
   }
 
-  function goneAt(op: string, events: readonly TraceEvent[], saved: Arrival): TraceEvent | null {
+  function goneAt(events: readonly TraceEvent[], saved: Arrival): TraceEvent | null {
     const discarded = events.findLast(({ kind }) => kind === "discard");
     if (discarded !== undefined) return discarded;
-    const isHidden = (event: TraceEvent) =>
-      isArrival(event) && event.site === saved.site && event.shows !== op && event.atMs >= saved.atMs;
     const isWithout = ({ atMs, end }: EventOf<"role">) =>
       atMs > saved.atMs && end !== undefined && isBefore(end, saved.position);
     const isItsDisk = (event: TraceEvent) =>
       event.atMs > saved.atMs && event.kind === "fault" && siteOf(event.fields) === saved.site;
-    return reigns.find(isWithout) ?? events.find(isHidden) ?? burnt.find(isItsDisk) ?? null;
+    const [hidden, disk] = [values.withoutIt(saved), burnt.find(isItsDisk)];
+    const first = hidden === undefined || (disk !== undefined && disk.atMs < hidden.atMs) ? disk : hidden;
+    return reigns.find(isWithout) ?? first ?? null;
   }
 
   return {
@@ -63,7 +65,7 @@ export function createLives(): Lives {
       else if (event.kind === "discard") note(event.op, event);
       else if (isArrival(event)) {
         note(event.op, event);
-        if (event.over !== event.op) note(event.over, event);
+        values.add(event);
       } else if (event.kind === "role" && event.role === "primary") reigns.push(event);
       else if (event.kind === "fault" && isDiskLoss(event)) burnt.push(event);
     },
@@ -75,7 +77,7 @@ export function createLives(): Lives {
       const answered = events.find(
         (event) => isCompletion(event) && event.id === op && event.site === asked.site,
       );
-      const gone = saved !== undefined && isArrival(saved) ? goneAt(op, events, saved) : null;
+      const gone = saved !== undefined && isArrival(saved) ? goneAt(events, saved) : null;
       return {
         ...{ op, f: asked.f, session: asked.session, asked: spotOf(asked) },
         saved: saved === undefined ? null : spotOf(saved),
@@ -85,6 +87,36 @@ export function createLives(): Lives {
         answered: answered === undefined ? null : { ...spotOf(answered), vc: answered.vc },
         gone: gone === null ? null : { ...spotOf(gone), vc: gone.vc },
       };
+    },
+  };
+}
+
+/** What each site showed of each key, one value after the other. */
+type Values = {
+  readonly add: (event: Arrival) => void;
+  /** When the site that saved a write first showed a value that it is not in. */
+  readonly withoutIt: (saved: Arrival) => Arrival | undefined;
+};
+
+/** A vote lives on in the votes that are added to it, so only the values that began anew are kept. */
+function createValues(): Values {
+  const keys = new Map<string, { shown: Arrival; readonly anew: Arrival[] }>();
+  const isOn = (later: Arrival, earlier: Arrival) =>
+    later.shows === later.op && !isWhole(later.f) && covers(later.shadow, earlier.shadow);
+  return {
+    add(event) {
+      const name = `${event.site} ${event.key}`;
+      const key = keys.get(name);
+      if (key === undefined) keys.set(name, { shown: event, anew: [] });
+      if (key === undefined || event.shows === key.shown.shows) return;
+      if (!isOn(event, key.shown)) key.anew.push(event);
+      key.shown = event;
+    },
+    withoutIt(saved) {
+      if (saved.shows !== saved.op) return saved;
+      const isLater = ({ atMs, e }: Arrival) => (atMs - saved.atMs || e - saved.e) > 0;
+      const anew = keys.get(`${saved.site} ${saved.key}`)?.anew;
+      return anew?.find((later) => isLater(later) && later.shows !== saved.op && !isOn(later, saved));
     },
   };
 }
