@@ -150,3 +150,26 @@ test("a message that by the clocks arrives before it has left is drawn as arrive
   const { strokes } = lines.piece({ fromMs: 0, toMs: 20, ops: [], areLost: false });
   expect(strokes).toMatchObject([{ sentMs: 10, arrival: { atMs: 9 } }]);
 });
+
+test("a message that a cut swallowed is not drawn as arriving, although no tab tells of its loss", () => {
+  const few = sites.slice(0, 5);
+  const plan = planOf({
+    ...{ name: "votes", seed: 1, durationMs: 12_000, sites: few, network: { delayMs: "geographic" } },
+    cluster: { preset: "dynamodb-global-tables" },
+    traffic: few.map((site) => ({ session: `${site}.1`, site, everyMs: 400, keys: ["votes"] })),
+    timeline: [
+      { atMs: 3_000, do: "partition", groups: [few.slice(0, 2)] },
+      { atMs: 9_000, do: "heal" },
+    ],
+  });
+  if (!plan.ok) throw new Error(plan.error.expected);
+  const { events } = runPlan(plan.value, { checks: [] });
+  const arrivedIn = (told: readonly TraceEvent[]) => {
+    const spaceTime = createSpaceTime(room);
+    for (const event of told) spaceTime.add(event);
+    const { strokes } = spaceTime.piece({ fromMs: 9_000, toMs: 11_000, ops: [], areLost: false });
+    return strokes.filter(({ arrival }) => arrival !== null);
+  };
+  expect(arrivedIn(events).length).toBeGreaterThan(100);
+  expect(arrivedIn(events.filter(({ kind }) => kind !== "drop"))).toEqual(arrivedIn(events));
+});
