@@ -95,7 +95,7 @@ export function SeatNow({
       const other = nameOf(twice.other);
       return (
         <Frame
-          header={<Me city={view.city} mark="replica" />}
+          header={<Me city={view.city} mark={markOf(view)} />}
           top={
             <Headline size="lines" className="mt-[min(2.125rem,4dvh)]">
               {`Seat ${twice.place} is yours.\nAnd ${other}’s.`}

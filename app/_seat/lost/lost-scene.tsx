@@ -6,7 +6,7 @@ import { DoButton } from "../do-button";
 import { Frame, Headline } from "../frame";
 import { HeardMark } from "../heard";
 import { nameOfWrite } from "../heard-lines";
-import { Me } from "../me";
+import { Me, markOf } from "../me";
 import { whyLost } from "./why";
 
 /** Writes that this student was told are saved, and that nobody has any more: how many, and why. */
@@ -44,7 +44,7 @@ export function LostScene({
   const canCompare = view.part === "site" && view.engine.merges.crdt !== undefined;
   return (
     <Frame
-      header={<Me city={view.city} mark="replica" />}
+      header={<Me city={view.city} mark={markOf(view)} />}
       top={
         <Headline className="mt-[min(1.875rem,3.4dvh)]">
           {losses.length === 1
