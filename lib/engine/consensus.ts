@@ -111,8 +111,8 @@ export function createConsensus(site: Site): Mode {
     // Under certification every site is a primary, and the log of one that follows may be behind.
     end: () => (state.stage.kind === "primary" ? endOf(log) : null),
     lostTo: (copy) => lostTo(state, copy),
-    snapshot: () => snapshotOf(state, shown().keys),
-    dataDigest: () => shown().digest,
+    snapshot: () => snapshotOf(state, shown.keys()),
+    dataDigest: shown.digest,
     holdToRules() {
       holdShown(log);
       assert(log.shownLsn <= state.committed, siteRules.committed);

@@ -100,8 +100,8 @@ export function createOneWriter(site: Site): Mode {
     position: () => log.flushed,
     end: () => endOf(log),
     lostTo: (copy) => lostWrites(writer, entriesUnseen(log, copy)),
-    snapshot: () => snapshotOf(writer, shown().keys),
-    dataDigest: () => shown().digest,
+    snapshot: () => snapshotOf(writer, shown.keys()),
+    dataDigest: shown.digest,
     holdToRules: () => holdShown(log),
   };
   return mode;

@@ -40,6 +40,8 @@ export const shipEveryMs = 1_000;
  * wall.
  */
 const hurryMs = 30;
+/** No thumb has more between two ticks. What a script does beyond them waits for its turn. */
+const hurriedMost = 20;
 /** A batch without an answer goes out again after this. */
 const resendMs = 2_000;
 const backlogMax = 20_000;
@@ -65,6 +67,7 @@ export function createShipping({ timing, ship: send, line }: ShippingOptions): S
   let wasFull = false;
   let isHurrying = false;
   let sinceTick = 0;
+  let hurried = 0;
   let isFlooded = false;
   let restsUntil = 0;
   const stop = every(timing, shipEveryMs, tick);
@@ -76,6 +79,7 @@ export function createShipping({ timing, ship: send, line }: ShippingOptions): S
   function tick(): void {
     isFlooded = sinceTick > floodEvents || isFull();
     sinceTick = 0;
+    hurried = 0;
     if (timing.now() >= restsUntil) ship();
   }
 
@@ -104,7 +108,8 @@ export function createShipping({ timing, ship: send, line }: ShippingOptions): S
   }
 
   function hurry(): void {
-    if (isHurrying || isFlooded || line() === null) return;
+    hurried += 1;
+    if (isHurrying || hurried > hurriedMost || isFlooded || line() === null) return;
     isHurrying = true;
     timing.after(hurryMs, () => {
       isHurrying = false;

@@ -113,17 +113,19 @@ function digestOfKeys(keys: Keys): string {
 }
 
 /** What people see of a log, and its digest. */
-type ShownLog = { readonly keys: Readonly<Record<string, KeyState>>; readonly digest: string };
+type ShownLog = { readonly keys: () => Readonly<Record<string, KeyState>>; readonly digest: () => string };
 
-/** What is derived from the keys that readers see, computed again only when they have changed. */
-export function createShown(log: { readonly shownKeys: Keys; readonly changes: number }): () => ShownLog {
-  let at = -1;
-  let shown: ShownLog = { keys: {}, digest: "" };
-  return () => {
-    if (at !== log.changes) {
-      at = log.changes;
-      shown = { keys: keyStates(log.shownKeys), digest: digestOfKeys(log.shownKeys) };
-    }
-    return shown;
-  };
+/**
+ * What is derived from the keys that readers see, computed again only when they have changed. Each by itself: a page
+ * draws the keys far more often than anybody asks for their digest, which costs many times as much.
+ */
+export function createShown(log: { readonly shownKeys: Keys; readonly changes: number }): ShownLog {
+  function derived<T>(derive: (keys: Keys) => T): () => T {
+    let known: { readonly at: number; readonly value: T } | null = null;
+    return () => {
+      if (known?.at !== log.changes) known = { at: log.changes, value: derive(log.shownKeys) };
+      return known.value;
+    };
+  }
+  return { keys: derived(keyStates), digest: derived(digestOfKeys) };
 }

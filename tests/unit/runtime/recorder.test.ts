@@ -94,6 +94,18 @@ test("a student's own vote overtakes what waits for its answer, but never over a
   expect(shipped.at(-1)?.map(({ e }) => e)).toEqual([1, 2, 3, 4]);
 });
 
+test("a script's writes, one after the other, do not each hurry a batch", () => {
+  const { recorder, timing, shipped } = createRig();
+  const saved = { kind: "ok", session: "s", f: "increment", key: "votes", arg: 1, value: 1 } as const;
+  for (let n = 1; n <= 200; n += 1) {
+    recorder.record({ ...saved, id: `mumbai.1:${n}` as OpId, version: null, servedBy: mumbai, epoch: 1 });
+    timing.advance(5);
+  }
+  timing.advance(2 * shipEveryMs);
+  expect(shipped.length).toBeLessThan(10);
+  expect(shipped.at(-1)?.at(-1)?.e).toBe(200);
+});
+
 test("what another site had seen comes before what happens here afterwards", () => {
   const { recorder, timing, shipped, rows } = createRig();
   const stale = { type: "stale", epoch: 1 } as const;
