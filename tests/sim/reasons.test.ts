@@ -128,3 +128,12 @@ test("a disk that was lost before a write was made is not why that write is gone
   ];
   expect(told({ ...leaderCutOff, faults }).kinds).toEqual(["not-copied"]);
 });
+
+test("a city that wakes and adds to an old total is named, not chance", () => {
+  const faults = [
+    { atMs: 200, do: "pause", site: "mumbai" },
+    { atMs: 3_500, do: "resume", site: "mumbai" },
+  ];
+  const { cause } = told({ writing: [0, 3_400], faults });
+  expect(cause).toMatch(/^Mumbai wrote later without having seen them/);
+});

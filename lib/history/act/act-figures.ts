@@ -151,8 +151,12 @@ function erasedBecause({ lost, savedAt, nameOf }: Circumstances): string {
   if (2 * others.filter((sites) => sites.length === 0).length >= lost.length)
     return `${nameOf(author)} had copied them to nobody`;
   const few = others.reduce((a, b) => (b.length > a.length ? b : a));
-  return `${nameOf(author)} had copied them to ${listOf(few.map(nameOf))} only`;
+  const whom = few.length > 2 ? `${few.length} cities` : listOf(few.map(nameOf));
+  return `${nameOf(author)} had copied them to ${whom} only`;
 }
+
+/** A write that came so much later did not meet the other by chance: its city was frozen, or far behind. */
+const instantMs = 1_000;
 
 function overwrittenBecause(found: Circumstances): string {
   const { lost, winnerOver, cut, rule, fast, slow, nameOf } = found;
@@ -171,11 +175,18 @@ function overwrittenBecause(found: Circumstances): string {
     // In a large class more writes meet by chance than one city makes, and the clock is still what was broken.
     if (cut === null) return `${clock}, which cost ${slow.length}. Other writes met at the same instant`;
   }
-  const winners = lost.flatMap((write) => {
+  const pairs = lost.flatMap((write) => {
     const winner = winnerOver(write);
-    if (winner === undefined || !keptApart(cut, write, winner)) return [];
-    return sideOf(cut, winner.author ?? "")?.name ?? [];
+    return winner === undefined ? [] : [{ write, winner }];
   });
+  const winners = pairs.flatMap(({ write, winner }) =>
+    keptApart(cut, write, winner) ? (sideOf(cut, winner.author ?? "")?.name ?? []) : [],
+  );
+  const late = pairs.filter(({ write, winner }) => winner.atMs - write.atMs > instantMs);
+  if (winners.length === 0 && 2 * late.length > lost.length) {
+    const unaware = commonest(late.map(({ winner }) => winner.author ?? ""));
+    return `${nameOf(unaware)} wrote later without having seen them, and the later write stays`;
+  }
   return concurrentBecause(lost.length, winners);
 }
 

@@ -10,6 +10,7 @@ import {
   isLoss,
   readerOf,
   standingOn,
+  tookAway,
 } from "./standing";
 import { canEmpty, carries, fieldOf, isOfOneField, isWhole, keepsUnread, merges, slotOf } from "./write-kind";
 import { saw, type Write, type Writes } from "./writes";
@@ -212,7 +213,10 @@ function fateInField(write: Write, final: FinalKey, key: OnKey, heirs: readonly 
   for (const fate of ["surviving", "overwrittenKnowingly", "silentlyLost"] as const)
     if (heirs.includes(fate)) return fate;
   const isBeaten = knownAmong(write.yieldedTo, key).some((other) => !saw(other, write));
-  const isReplaced = key.on.some((other) => !adds(other.f) && other.f !== "patch" && saw(other, write));
+  const isReplaced = key.on.some(
+    (other) =>
+      !adds(other.f) && other.f !== "patch" && (saw(other, write) || tookAway(other, write, key.named)),
+  );
   if (isReplaced && !isBeaten) return "overwrittenKnowingly";
   return write.holders.size === 0 ? "erased" : "silentlyLost";
 }

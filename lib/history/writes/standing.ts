@@ -158,7 +158,16 @@ function latestSeenBy(write: Write, on: readonly Write[]): string | undefined {
 
 /** True for a write of the whole value, which does not depend on what its coordinator has read. */
 function isBlind({ f, era }: Write): boolean {
-  return era?.mode === "quorum" && era.rule === "lww" && (f === "put" || f === "delete");
+  return era?.mode === "quorum" && era.rule.startsWith("lww") && (f === "put" || f === "delete");
+}
+
+/** True where a blind write replaced, by the same measure, a version that had the field of an earlier write in it. */
+export function tookAway(blind: Write, field: Write, named: ReadonlyMap<string, Write>): boolean {
+  if (!isBlind(blind) || !isBefore(field, blind)) return false;
+  return [...blind.tookOver].some(([op, atMs]) => {
+    const version = named.get(op);
+    return version !== undefined && isInTime(blind, atMs) && saw(version, field);
+  });
 }
 
 /** A replica that got the write after its acknowledgement, such as after a cut, was not part of its quorum. */
@@ -197,14 +206,22 @@ export function keysSoFar(writes: Writes): (key: string) => FinalKey {
   return (key) => standingOn(byKey.get(key) ?? []);
 }
 
-/** Which of the sites at the end should show each key: all, unless the cluster keeps every key at some of them only. */
+/**
+ * Which of the sites at the end should show each key: all that ever were members, unless the cluster keeps every key
+ * at some of them only. Beside a single server the other cities are only its customers.
+ */
 export function sitesShowing({
   sites,
   events,
   config,
 }: Pick<RunEvidence, "sites" | "events" | "config">): (key: string) => readonly SiteAtEnd[] {
-  const view = events.findLast((event) => event.kind === "view");
-  if (config.mode !== "quorum" || view === undefined) return () => sites;
+  const views = events.filter((event) => event.kind === "view");
+  const view = views.at(-1);
+  if (view === undefined) return () => sites;
+  if (config.mode !== "quorum") {
+    const ever = sites.filter(({ site }) => views.some(({ members }) => members.some((id) => id === site)));
+    return () => ever;
+  }
   const owners = placementOf({ members: view.members, cluster: config, phase: "serving" });
   return (key) => {
     const of: readonly string[] = owners(key);
