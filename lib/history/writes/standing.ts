@@ -96,11 +96,19 @@ export function childrenIn(on: readonly Write[]): ReadonlyMap<string, readonly W
   if (deletions.length === 0) return children;
   for (const fresh of on.filter((write) => write.over === null)) {
     const gone = deletions.findLast(
-      (deletion) => deletion !== fresh && (deletion.era === null || fresh.onNothing) && saw(fresh, deletion),
+      (deletion) =>
+        deletion !== fresh && (deletion.era === null || fresh.onNothing) && isAfter(fresh, deletion),
     );
     if (gone !== undefined) add(children, gone.op, fresh);
   }
   return children;
+}
+
+/** A quorum that was read and had nothing does not say which deletion that was: one that had been acknowledged. */
+function isAfter(fresh: Write, deletion: Write): boolean {
+  return (
+    saw(fresh, deletion) || (fresh.era?.mode === "quorum" && !isWhole(fresh.f) && isBefore(deletion, fresh))
+  );
 }
 
 export function add<Name>(map: Map<Name, Write[]>, name: Name, write: Write): void {
