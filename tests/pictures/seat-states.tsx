@@ -248,6 +248,12 @@ export const seatStates: readonly PageState[] = [
     "with-the-leader",
     ...[1, 2, 3].map(() => ({ kind: "not-copied", leader: site("mumbai"), by: site("london") }) as const),
   ),
+  lostSeat("with-too-few-copies", {
+    kind: "not-copied",
+    leader: site("mumbai"),
+    by: site("london"),
+    copies: 2,
+  }),
   lostSeat("to-the-other-side", {
     kind: "other-side",
     by: site("lima"),

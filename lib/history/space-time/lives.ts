@@ -54,7 +54,11 @@ export function createLives(): Lives {
       atMs > saved.atMs && end !== undefined && isBefore(end, saved.position);
     const isItsDisk = (event: TraceEvent) =>
       event.atMs > saved.atMs && event.kind === "fault" && siteOf(event.fields) === saved.site;
-    const [hidden, disk] = [values.withoutIt(saved), burnt.find(isItsDisk)];
+    // The coordinator of a quorum may hold no copy: then it is gone where one was.
+    const [hidden] = [saved, ...events.filter(isArrival)].flatMap(
+      (arrival) => values.withoutIt(arrival) ?? [],
+    );
+    const disk = burnt.find(isItsDisk);
     const first = hidden === undefined || (disk !== undefined && disk.atMs < hidden.atMs) ? disk : hidden;
     return reigns.find(isWithout) ?? first ?? null;
   }
@@ -94,7 +98,7 @@ export function createLives(): Lives {
 /** What each site showed of each key, one value after the other. */
 type Values = {
   readonly add: (event: Arrival) => void;
-  /** When the site that saved a write first showed a value that it is not in. */
+  /** When a site that took in a write first showed a value that it is not in. */
   readonly withoutIt: (saved: Arrival) => Arrival | undefined;
 };
 
