@@ -33,9 +33,9 @@ export function whyLost(
         why.copies === undefined
           ? ["had not copied it", `${leader} alone had it`, "before another city had it"]
           : [
-              "had copied it to too few",
+              "made too few copies",
               `Only ${why.copies + 1} cities had it`,
-              `and only ${why.copies} more got it`,
+              `and it reached only ${why.copies === 1 ? "one other city" : `${why.copies} other cities`}`,
             ];
       return {
         title: `${leader} ${title}`,
