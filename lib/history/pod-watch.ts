@@ -123,7 +123,7 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
   ];
   const saved = createRecent<string, Saved>(writesKept);
   let savedBy: Record<string, number> = {};
-  /** Sites whose disks were lost. */
+  /** When each site's disk was last lost. */
   const burntMs = new Map<string, number>();
   const knownAt = createRecent<string, number>(writesKept);
   /** Losses of which the trace may no longer tell: the latest of them, and how many there were of each city's. */

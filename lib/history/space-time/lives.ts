@@ -55,9 +55,8 @@ export function createLives(): Lives {
     const isItsDisk = (event: TraceEvent) =>
       event.atMs > saved.atMs && event.kind === "fault" && siteOf(event.fields) === saved.site;
     // The coordinator of a quorum may hold no copy: then it is gone where one was.
-    const [hidden] = [saved, ...events.filter(isArrival)].flatMap(
-      (arrival) => values.withoutIt(arrival) ?? [],
-    );
+    let hidden = values.withoutIt(saved);
+    for (const event of events) if (isArrival(event)) hidden ??= values.withoutIt(event);
     const disk = burnt.find(isItsDisk);
     const first = hidden === undefined || (disk !== undefined && disk.atMs < hidden.atMs) ? disk : hidden;
     return reigns.find(isWithout) ?? first ?? null;

@@ -86,10 +86,10 @@ export function createStrokes(): Strokes {
     all.push(stroke);
   }
 
-  function end(event: LinkEvent): void {
+  function finish(event: LinkEvent): void {
     const link = linkOf(event);
     const alike = link.awaited.filter(({ msg }) => msg === event.msg);
-    const stroke: Stroke | undefined =
+    const stroke =
       event.kind === "recv"
         ? arrived(event, alike, link)
         : (alike.find(({ sentMs }) => sentMs === event.atMs) ?? alike[0]);
@@ -106,7 +106,7 @@ export function createStrokes(): Strokes {
   return {
     add(event) {
       if (event.kind === "send") send(event);
-      else if (event.kind === "recv" || event.kind === "drop") end(event);
+      else if (event.kind === "recv" || event.kind === "drop") finish(event);
       seenBy.set(event.site, event.vc);
     },
     between(fromMs, toMs) {
