@@ -11,37 +11,41 @@ const sites = room.map(({ id }) => id);
 const turnMs = 600;
 const mixes = [{ put: 2, delete: 1 }, { patch: 3, delete: 1 }, { increment: 1 }];
 
+function expectNothingLost(cluster: object, mix: object, seed: number): void {
+  const plan = planOf({
+    ...{ name: "turns", seed, durationMs: 22_000, sites, cluster, network: { delayMs: 20 } },
+    traffic: sites.map((site, i) => ({
+      ...{ session: `${site}.1`, site, mix, keys: ["k"] },
+      ...{ everyMs: sites.length * turnMs, fromMs: 3_000 + i * turnMs, toMs: 20_000 },
+    })),
+  });
+  if (!plan.ok) throw new Error(plan.error.expected);
+  const { events, report } = runPlan(plan.value, {
+    detail: "outline",
+    checks: ["convergence", "lost-update"],
+  });
+  const watch = createPodWatch(room);
+  for (const event of events) watch.add(event);
+  const about = Object.keys(mix).join();
+  expect(report.ledger.ackedWrites, about).toBeGreaterThan(3);
+  expect([report.metrics.lostWrites, watch.figures().lostWrites], about).toEqual([0, 0]);
+  expect(
+    report.checks.filter(({ verdict }) => verdict === "violated"),
+    about,
+  ).toEqual([]);
+}
+
 const systems = presets.map(({ name }) => name);
 
 test.each(systems)("where nothing breaks and cities take turns, %s loses nothing", (preset) => {
-  for (const mix of mixes) {
-    const plan = planOf({
-      ...{
-        name: "turns",
-        seed: 1,
-        durationMs: 22_000,
-        sites,
-        cluster: { preset },
-        network: { delayMs: 20 },
-      },
-      traffic: sites.map((site, i) => ({
-        ...{ session: `${site}.1`, site, mix, keys: ["k"] },
-        ...{ everyMs: sites.length * turnMs, fromMs: 3_000 + i * turnMs, toMs: 20_000 },
-      })),
-    });
-    if (!plan.ok) throw new Error(plan.error.expected);
-    const { events, report } = runPlan(plan.value, {
-      detail: "outline",
-      checks: ["convergence", "lost-update"],
-    });
-    const watch = createPodWatch(room);
-    for (const event of events) watch.add(event);
-    const about = Object.keys(mix).join();
-    expect(report.ledger.ackedWrites, about).toBeGreaterThan(3);
-    expect([report.metrics.lostWrites, watch.figures().lostWrites], about).toEqual([0, 0]);
-    expect(
-      report.checks.filter(({ verdict }) => verdict === "violated"),
-      about,
-    ).toEqual([]);
-  }
+  for (const mix of mixes) expectNothingLost({ preset }, mix, 1);
+});
+
+test("a field that a blind deletion took away with a later one is not lost (seed 6)", () => {
+  expectNothingLost({ preset: "cassandra-one" }, { patch: 3, delete: 1 }, 6);
+});
+
+test("a deletion that a quorum read as nothing is not lost to the next field (seed 35)", () => {
+  const cluster = { mode: "quorum", merge: "lww", lww: { unit: "field" }, quorum: { n: 3, r: 1, w: 1 } };
+  expectNothingLost(cluster, { patch: 3, delete: 1, get: 1 }, 35);
 });
