@@ -11,7 +11,7 @@ const sites = room.map(({ id }) => id);
 const turnMs = 600;
 const mixes = [{ put: 2, delete: 1 }, { patch: 3, delete: 1 }, { increment: 1 }];
 
-function expectNothingLost(cluster: object, mix: object, seed: number): void {
+function takeTurns(cluster: object, mix: object, seed: number) {
   const plan = planOf({
     ...{ name: "turns", seed, durationMs: 22_000, sites, cluster, network: { delayMs: 20 } },
     traffic: sites.map((site, i) => ({
@@ -26,6 +26,11 @@ function expectNothingLost(cluster: object, mix: object, seed: number): void {
   });
   const watch = createPodWatch(room);
   for (const event of events) watch.add(event);
+  return { report, watch };
+}
+
+function expectNothingLost(cluster: object, mix: object, seed: number): void {
+  const { report, watch } = takeTurns(cluster, mix, seed);
   const about = Object.keys(mix).join();
   expect(report.ledger.ackedWrites, about).toBeGreaterThan(3);
   expect([report.metrics.lostWrites, watch.figures().lostWrites], about).toEqual([0, 0]);
@@ -48,4 +53,19 @@ test("a field that a blind deletion took away with a later one is not lost (seed
 test("a deletion that a quorum read as nothing is not lost to the next field (seed 35)", () => {
   const cluster = { mode: "quorum", merge: "lww", lww: { unit: "field" }, quorum: { n: 3, r: 1, w: 1 } };
   expectNothingLost(cluster, { patch: 3, delete: 1, get: 1 }, 35);
+});
+
+test("quorums that meet read nothing stale, though a deletion stands among siblings", () => {
+  const cluster = { mode: "quorum", merge: "siblings", quorum: { n: 3, r: 2, w: 2 } };
+  for (const seed of [1, 2, 3, 4]) {
+    const { report, watch } = takeTurns(cluster, { put: 2, delete: 1, get: 2 }, seed);
+    const { reads, staleReads } = watch.act(60_000).result;
+    expect(reads).toBeGreaterThan(3);
+    expect([report.metrics.staleReads, staleReads], `seed ${seed}`).toEqual([0, 0]);
+  }
+});
+
+test("a single server has nobody to converge with", () => {
+  const { report } = takeTurns({ mode: "single" }, { put: 1 }, 1);
+  expect(report.checks.find(({ check }) => check === "convergence")?.verdict).toBe("no-evidence");
 });

@@ -124,6 +124,9 @@ function checkConvergence(
     const text = `${a.site} and ${b.site} end with different values of key ${key}.`;
     return violated(`key ${key}`, versions, text, steps);
   }
+  const keys = keysOf(sites);
+  if (keys.length > 0 && keys.every((key) => showing(key).length < 2))
+    return noEvidence("No key is kept at two sites.");
   return holds("All sites end with the same keys and values, each of them written by somebody.", steps);
 }
 

@@ -117,6 +117,8 @@ export function createLackFinder(
       // Another primary has carried it out again since: who holds that one says nothing of the first.
       if (write.atMs - write.errMs > call.atMs + call.errMs) return false;
       if (shown === undefined) return true;
+      // Among siblings a deletion shows as nothing, and leaves those that its author had not read.
+      if (isQuorum && write.f === "delete" && write.yieldedTo.has(shown.op)) return false;
       // A quorum answers with the latest of what its members hold: the others are behind it, seen or not.
       return !covers(shown.shadow, write.shadow) && !(isQuorum && shown.wallMs >= write.wallMs);
     };
