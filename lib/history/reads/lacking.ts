@@ -1,9 +1,12 @@
-import { covers } from "../../clock/vector";
+import { covers, mergeVectors } from "../../clock/vector";
+import { canonicalJson, type Json } from "../../kernel/json";
+import { valuesIn } from "../../protocol/siblings";
 import type { TraceEvent } from "../../protocol/trace";
+import type { Vector } from "../../protocol/vector";
 import type { Ended } from "../operations";
-import { isArrival, isDiskLoss, isRead, siteOf } from "../outcomes";
+import { type Arrival, type EventOf, isArrival, isDiskLoss, isRead, siteOf } from "../outcomes";
 import { createRecent, type Recent } from "../recent";
-import { canEmpty } from "../writes/write-kind";
+import { canEmpty, carries, merges } from "../writes/write-kind";
 import type { Write } from "../writes/writes";
 
 /** Finds reads that lacked writes which had been saved before they were asked, wherever that was. */
@@ -48,6 +51,8 @@ export function createLackFinder(
   const saved = createRecent<string, Saved[]>(keysKept);
   /** What a site lacked when its own client asked it. */
   const lackedAt = createRecent<string, readonly string[]>(readsKept);
+  /** By key, everything that those had seen who took something out of it. */
+  const seenByRemovals = createRecent<string, Vector>(keysKept);
   /** By the site that served them. */
   const waiting = new Map<string, Ended[]>();
   const judgedOnce = new Map<string, Judged[]>();
@@ -66,19 +71,20 @@ export function createLackFinder(
 
   function judge(site: string, beforeMs: number): void {
     for (const read of takeEnded(waiting, site, beforeMs)) {
-      const { call, end } = read;
-      const missing = (call.site === site ? lackedAt.get(call.id) : undefined) ?? missingFor(read, site);
-      if (missing.length > 0) onJudged(read, lackedBy(read, missing));
+      const { call } = read;
+      const absent = (call.site === site ? lackedAt.get(call.id) : undefined) ?? missingFor(read, site);
+      const missing = [...absent, ...heldBackFrom(read, site)];
+      if (missing.length > 0) onJudged(read, lackedBy(read, site, missing));
       if (!isOutOfOrder) continue;
       const again = listIn(judgedOnce, site);
-      if (again.length < judgedAgainMost) again.push({ call, end, missing });
+      if (again.length < judgedAgainMost) again.push({ ...read, missing });
     }
   }
 
   function judgeAgain(site: string, beforeMs: number): void {
     for (const read of takeEnded(judgedOnce, site, beforeMs)) {
       const missing = [...new Set([...read.missing, ...missingFor(read, site)])];
-      if (missing.length > 0) onJudged(read, lackedBy(read, missing));
+      if (missing.length > 0) onJudged(read, lackedBy(read, site, missing));
     }
   }
 
@@ -95,32 +101,56 @@ export function createLackFinder(
   /** What was saved of a key before a call, and had not reached a site by `untilMs`. */
   function missingAt(site: string, call: Ended["call"], untilMs: number): readonly string[] {
     const since = copiedMs.get(site) ?? Number.NEGATIVE_INFINITY;
-    const came = cameMs.get(site);
     const missing: string[] = [];
     for (const { op, atMs, errMs } of saved.get(call.key) ?? []) {
       if (atMs + errMs >= call.atMs - call.errMs || atMs < since) continue;
-      if (writeOf(op)?.holders.has(site) === false || (came?.get(op) ?? untilMs) > untilMs) missing.push(op);
+      if (isAbsent(site, op, untilMs)) missing.push(op);
     }
     return missing;
   }
 
+  function isAbsent(site: string, op: string, untilMs: number): boolean {
+    return writeOf(op)?.holders.has(site) === false || (cameMs.get(site)?.get(op) ?? untilMs) > untilMs;
+  }
+
+  /** Saved writes that a site has in its log and does not show: after a restart it waits to hear what is committed. */
+  function heldBackFrom({ call, end }: Ended, site: string): readonly string[] {
+    const version = end.kind === "ok" ? end.version : null;
+    const shown = version === null ? (seenByRemovals.get(call.key) ?? {}) : writeOf(version)?.shadow;
+    if (shown === undefined) return none;
+    const all = saved.get(call.key) ?? [];
+    const held: string[] = [];
+    for (let i = all.length - 1; i >= 0; i -= 1) {
+      const { op, atMs, errMs } = all[i] as Saved;
+      const write = writeOf(op);
+      if (write?.era !== null || atMs < (copiedMs.get(site) ?? atMs) || covers(shown, write.shadow)) break;
+      if (atMs + errMs < call.atMs - call.errMs && write.holders.has(site)) held.push(op);
+    }
+    return held;
+  }
+
   /** Those of the writes missing at its site that the answer lacked. */
-  function lackedBy({ call, end }: Ended, missing: readonly string[]): readonly string[] {
+  function lackedBy({ call, end }: Ended, site: string, missing: readonly string[]): readonly string[] {
     const version = end.kind === "ok" ? end.version : null;
     const shown = version === null ? undefined : writeOf(version);
     const last = lastBefore(saved.get(end.key) ?? [], call.atMs);
     // If the latest write emptied the key, a read that finds nothing is up to date.
     if (version === null && canEmpty(writeOf(last?.op ?? "")?.f ?? "")) return [];
+    const removed = seenByRemovals.get(end.key) ?? {};
+    const things = new Set(Array.isArray(end.value) ? end.value.map((thing) => canonicalJson(thing)) : none);
     const isLacked = (op: string) => {
       const write = writeOf(op);
       if (write === undefined || op === version) return false;
+      // A frozen site may catch up before it answers, and a retried write may be there by another primary.
+      if (write.f === "add" && things.has(canonicalJson(write.arg))) return false;
       // Another primary has carried it out again since: who holds that one says nothing of the first.
       if (write.atMs - write.errMs > call.atMs + call.errMs) return false;
       if (shown === undefined) return true;
-      // Among siblings a deletion shows as nothing, and leaves those that its author had not read.
-      if (isQuorum && write.f === "delete" && write.yieldedTo.has(shown.op)) return false;
-      // A quorum answers with the latest of what its members hold: the others are behind it, seen or not.
-      return !covers(shown.shadow, write.shadow) && !(isQuorum && shown.wallMs >= write.wallMs);
+      const mayBeRemoved = covers(removed, write.shadow);
+      if (isQuorum) return isLackedByQuorum(write, { shown, value: end.value, mayBeRemoved });
+      // A CRDT takes in parts in any order: that a site shows a later one says nothing of those before it.
+      const isPart = merges(write.era?.rule ?? "", write) && carries(shown, write) && !mayBeRemoved;
+      return !covers(shown.shadow, write.shadow) || (isPart && isAbsent(site, op, end.atMs + end.errMs));
     };
     return missing.filter(isLacked);
   }
@@ -129,7 +159,12 @@ export function createLackFinder(
     if (isOutOfOrder && !cameMs.has(site)) cameMs.set(site, createRecent(savedKept));
   }
 
-  function onRole({ site, role, atMs }: Extract<TraceEvent, { kind: "role" }>): void {
+  function onArrival({ site, op, f, key, shadow, atMs, errMs }: Arrival): void {
+    cameMs.get(site)?.set(op, atMs - errMs);
+    if (canEmpty(f)) seenByRemovals.set(key, mergeVectors(seenByRemovals.get(key) ?? {}, shadow));
+  }
+
+  function onRole({ site, role, atMs }: EventOf<"role">): void {
     // From here on the log of writes may no longer say what the site held then.
     judgeAgain(site, Number.POSITIVE_INFINITY);
     if (role === "rebuilding") rebuilding.add(site);
@@ -145,7 +180,7 @@ export function createLackFinder(
       lastMs = event.atMs;
       judge(site, earliestMs);
       judgeAgain(site, earliestMs - silentMs);
-      if (isArrival(event)) cameMs.get(site)?.set(event.op, earliestMs);
+      if (isArrival(event)) onArrival(event);
       else if (event.kind === "invoke" && isRead(event.f) && site !== "edge") {
         watch(site);
         lackedAt.set(event.id, missingAt(site, event, Number.POSITIVE_INFINITY));
@@ -172,6 +207,19 @@ export function createLackFinder(
       for (const site of waiting.keys()) judgeForGood(site, nowMs - silentMs);
     },
   };
+}
+
+/** What a read was told; `mayBeRemoved`: somebody who had seen the write in question took something out of the key. */
+type Answer = { readonly shown: Write; readonly value: Json; readonly mayBeRemoved: boolean };
+
+/** That the coordinator of a quorum lacks a write says little: it answers with what all the members hold. */
+function isLackedByQuorum(write: Write, { shown, value, mayBeRemoved }: Answer): boolean {
+  if (covers(shown.shadow, write.shadow)) return false;
+  // Among siblings a deletion shows as nothing, and leaves those that its author had not read.
+  if (write.f === "delete" && write.yieldedTo.has(shown.op)) return false;
+  const wouldStandBeside = write.era?.rule.startsWith("siblings") === true && !mayBeRemoved;
+  // The version that is named is the latest: the others are behind it or beside it, seen or not.
+  return shown.wallMs < write.wallMs || (wouldStandBeside && valuesIn(value) === null);
 }
 
 function listIn<Read>(bySite: Map<string, Read[]>, site: string): Read[] {
