@@ -120,6 +120,42 @@ test.each(["dynamodb-global-tables", "cassandra-one"])(
   },
 );
 
+function switchedClass(from: string, to: string, timeline: readonly object[]) {
+  const few = sites.slice(0, 6);
+  const plan = planOf({
+    ...{ name: "switch", seed: 1, durationMs: 12_000, sites: few, cluster: { preset: from } },
+    network: { delayMs: 60, jitterMs: 30 },
+    traffic: few.map((site, i) => ({
+      ...{ session: `${site}.1`, site, everyMs: 300 + 13 * i, fromMs: 1_000 + 23 * i },
+      ...{ mix: { add: 1 }, keys: ["page"] },
+    })),
+    timeline: [...timeline, { atMs: 6_000, do: "configure", cluster: { preset: to } }],
+  });
+  if (!plan.ok) throw new Error(plan.error.expected);
+  const { events, report } = runPlan(plan.value, { detail: "outline", checks: [] });
+  const page = Object.values(report.final)[0]?.keys.page as readonly unknown[];
+  const gone = report.ops.filter(({ status, arg }) => status === "ok" && !page.includes(arg)).length;
+  const watch = createPodWatch(room);
+  for (const event of events.toSorted((a, b) => shippedAt(a) - shippedAt(b))) watch.add(event);
+  return { gone, told: [report.metrics.lostWrites, watch.figures().lostWrites] };
+}
+
+const leftOut = [
+  { atMs: 4_000, do: "partition", groups: [[sites[5]]] },
+  { atMs: 11_000, do: "heal" },
+];
+
+test.each([
+  ["dynamodb-global-tables", "postgres-async"],
+  ["yjs", "postgres-async"],
+  ["postgres-async", "dynamodb-global-tables"],
+])("a write is judged by the system that took it, though told of after the switch: %s to %s", (from, to) => {
+  for (const timeline of [[], leftOut]) {
+    const { gone, told } = switchedClass(from, to, timeline);
+    expect(told).toEqual([gone, gone]);
+  }
+});
+
 test("sites that each claim to have copied the other's write first keep all their events, in their own order", () => {
   const told = traceOf(
     [1, "a", arrival("apply", "t:1", { b: 1 }, null)],

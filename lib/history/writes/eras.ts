@@ -9,30 +9,41 @@ export type Era = {
   isOver: boolean;
 };
 
+/** One generation of the data, which began with an epoch; `era` is null while there is one log. */
+type Generation = { readonly number: number; readonly fromEpoch: number; era: Era | null };
+
 /** Follows the views of a trace. */
 type Eras = {
   readonly onView: (view: EventOf<"view">) => void;
-  /** Null while there is one log. */
-  readonly now: () => Era | null;
+  readonly now: () => Generation;
+  /** That of a write: a site that is cut off goes on in the old one, and live any site may tell of it late. */
+  readonly of: (epoch: number) => Generation;
 };
+
+const generationsKept = 100;
 
 /** Starts before the first view. */
 export function createEras(): Eras {
-  let era: Era | null = null;
-  let generation: number | undefined;
+  let now: Generation = { number: 0, fromEpoch: 0, era: null };
+  let past: readonly Generation[] = [];
   return {
     onView(view) {
-      const { mode, merge: rule } = view;
+      const { mode, merge: rule, generation: number = now.number } = view;
+      const { era } = now;
       // A new generation begins with what the old rule showed; within one, another rule shows the same writes anew.
-      const isSameData = (view.generation ?? generation) === generation;
-      generation = view.generation ?? generation;
+      const isSameData = number === now.number;
       if (era?.mode === mode && hasNoLog(view) && isSameData) {
         era.rule = rule;
         return;
       }
       if (era !== null) era.isOver = true;
-      era = hasNoLog(view) ? { mode, rule, isOver: false } : null;
+      if (!isSameData) {
+        past = [...past, now].slice(-generationsKept);
+        now = { number, fromEpoch: view.epoch, era: null };
+      }
+      now.era = hasNoLog(view) ? { mode, rule, isOver: false } : null;
     },
-    now: () => era,
+    now: () => now,
+    of: (epoch) => (epoch >= now.fromEpoch ? now : (past.findLast((one) => one.fromEpoch <= epoch) ?? now)),
   };
 }

@@ -62,7 +62,7 @@ export function createMeetings(writeOf: (op: string) => Write | undefined): Meet
   }
 
   function onArrival(event: Arrival): void {
-    const rule = eras.now()?.rule;
+    const rule = eras.of(event.position.epoch).era?.rule;
     if (rule === undefined) return;
     if (event.settled !== undefined) onSettled(event, event.settled.length);
     else if (event.beside !== undefined && rule !== "revision-tree") onBeside(event, event.beside, rule);

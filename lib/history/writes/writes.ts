@@ -113,7 +113,6 @@ export function createWriteLog(): WriteLog {
   const begunAt = new Map<number, Position>();
   let changed = new Set<string>();
   let accepted = 0;
-  let generation = 0;
   let epoch = 0;
   /** Who says that it leads in that epoch: several, where sites decide among themselves. */
   const primaries = new Set<string>();
@@ -128,7 +127,7 @@ export function createWriteLog(): WriteLog {
 
   function begin(event: Arrival): Write {
     accepted += 1;
-    const write = writeIn(event, accepted, eras.now());
+    const write = writeIn(event, accepted, eras.of(event.position.epoch).era);
     const end = ends.get(write.op);
     if (end !== undefined) answer(write, end);
     const before = lives.get(write.op);
@@ -158,7 +157,7 @@ export function createWriteLog(): WriteLog {
       if (write.era?.mode === "quorum" && !keepsUnread(write.era.rule)) outstamp(write, site);
     }
     if (write.era === null && (known === undefined || kind === "append"))
-      write.place = { epoch: position.epoch, lsn: position.lsn, generation };
+      write.place = { epoch: position.epoch, lsn: position.lsn, generation: eras.of(position.epoch).number };
     meet(write, event);
     replace(write, event);
   }
@@ -207,7 +206,7 @@ export function createWriteLog(): WriteLog {
 
   /** Both the serving site and the node that the client asked trace the end; the client's node is the later one. */
   function onEnd(end: Completion): void {
-    if (isRead(end.f) || eras.now()?.mode !== "quorum") return;
+    if (isRead(end.f) || eras.now().era?.mode !== "quorum") return;
     ends.set(end.id, end);
     const write = get(end.id);
     if (write === undefined) return;
@@ -234,9 +233,9 @@ export function createWriteLog(): WriteLog {
   }
 
   function onView(event: EventOf<"view">): void {
+    const before = eras.now();
     eras.onView(event);
-    if (event.generation !== undefined && event.generation !== generation) begunAt.clear();
-    generation = event.generation ?? generation;
+    if (eras.now() !== before) begunAt.clear();
     reach(event.epoch);
     changed = new Set(byKey.keys());
   }
@@ -255,7 +254,7 @@ export function createWriteLog(): WriteLog {
     const isLatest = ofReign >= epoch;
     if (isLatest) primaries.add(site);
     for (const write of [...lives.values()].flat()) {
-      if (write.place?.generation !== generation) continue;
+      if (write.place?.generation !== eras.now().number) continue;
       const isBeyond = !isWithin(write.place, end);
       // Its own log ends before this write: a crash took it before it was durable.
       const hasLost = isBeyond && write.holders.delete(site);
