@@ -9,7 +9,9 @@ import { shipEveryMs } from "../../lib/runtime/shipping";
 import { cities } from "../../lib/scenario/cities";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
+import { judgeScenario } from "../../lib/tools/soak";
 import { arrival, traceOf } from "../unit/history/events";
+import { switchScenario } from "./switches";
 
 const room = cities.slice(0, 30);
 const sites = room.map(({ id }) => id);
@@ -208,4 +210,18 @@ test("a message that a cut swallowed is not drawn as arriving, although no tab t
   };
   expect(arrivedIn(events).length).toBeGreaterThan(100);
   expect(arrivedIn(events.filter(({ kind }) => kind !== "drop"))).toEqual(arrivedIn(events));
+});
+
+test("a sibling that a switch left out stays lost when a copy of it is told of late (chain 153)", () => {
+  const scenario = switchScenario(153, [], ({ name }) => name !== "couchdb");
+  const traffic = (scenario.traffic ?? []).map((each) => ({
+    ...{ ...each, everyMs: Math.max(400.013, each.everyMs) },
+    ...{ mix: { add: 1 }, keys: ["k"] },
+  }));
+  const { events, report } = judgeScenario({ ...scenario, traffic }, []).run;
+  // The seed of the next system tells at once, and the other city a second late.
+  const toldAt = ({ site, atMs }: TraceEvent) => atMs + (site === "pune" ? shipEveryMs : 0);
+  const watch = createPodWatch(room);
+  for (const event of events.toSorted((a, b) => toldAt(a) - toldAt(b))) watch.add(event);
+  expect([report.metrics.lostWrites, watch.figures().lostWrites]).toEqual([1, 1]);
 });

@@ -147,7 +147,8 @@ export function createWriteLog(): WriteLog {
     // In a live run a site's last events may arrive after the report that its disk is lost: the writes
     // in them are lost too.
     if (event.atMs - event.errMs >= (burntMs.get(site) ?? Number.NEGATIVE_INFINITY)) write.holders.add(site);
-    write.discarded = write.absent = false;
+    // Who tells late of a system that is over does not bring back what the next one left out.
+    if (write.era?.isOver !== true) write.discarded = write.absent = false;
     write.errMs = Math.max(write.errMs, event.errMs);
     if (kind === "append") {
       write.atMs = Math.min(write.atMs, event.atMs);
