@@ -20,6 +20,7 @@ const sheetPx = 1376;
 export function SpaceTimeDiagram({
   piece,
   sites,
+  isLedByAll,
   nameOf,
   onChoose,
   onMove,
@@ -27,6 +28,8 @@ export function SpaceTimeDiagram({
   readonly piece: SpaceTimePiece;
   /** In pod order. */
   readonly sites: readonly string[];
+  /** Where every site takes writes, none stands out. */
+  readonly isLedByAll: boolean;
   readonly nameOf: NameOf;
   /** A moment on a line was pointed at. */
   readonly onChoose: (node: string, atMs: number) => void;
@@ -57,7 +60,7 @@ export function SpaceTimeDiagram({
                 className={tints[ground.side % tints.length]}
               />
             ))}
-            <Lines piece={piece} layout={layout} />
+            <Lines piece={piece} layout={layout} isLedByAll={isLedByAll} />
             <Strokes piece={piece} layout={layout} />
             {layout.cracks.map(({ hole, cliff }) => (
               <g key={hole}>
@@ -164,8 +167,14 @@ function Chosen({ node, atMs, layout }: TimePoint & { readonly layout: DiagramLa
 
 type Drawn = { readonly piece: SpaceTimePiece; readonly layout: DiagramLayout };
 
-/** Blue and thick leads, green holds a copy, grey dots are a city that is gone. */
-function Lines({ piece, layout }: Drawn) {
+/** Blue leads, green holds a copy, grey dots are a city that is gone. */
+const looks: Readonly<Record<string, string>> = {
+  primary: "stroke-primary",
+  dead: "stroke-dead [stroke-dasharray:2_7]",
+  fenced: "stroke-suspect",
+};
+
+function Lines({ piece, layout, isLedByAll }: Drawn & { readonly isLedByAll: boolean }) {
   const { x, y, left, right, rows } = layout;
   const outer = rows.filter((_, i) => i === 0 || i === rows.length - 1);
   return (
@@ -174,20 +183,13 @@ function Lines({ piece, layout }: Drawn) {
         <path key={row.node} d={`M${left} ${row.y}H${right}`} className="stroke-outline" strokeWidth="1.5" />
       ))}
       {piece.stretches.map(({ node, role, fromMs, toMs, epoch }) => {
-        const look =
-          role === "primary"
-            ? "stroke-primary [stroke-width:10px]"
-            : role === "dead"
-              ? "stroke-dead [stroke-width:2px] [stroke-dasharray:1_7]"
-              : role === "fenced"
-                ? "stroke-suspect [stroke-width:5px]"
-                : "stroke-replica [stroke-width:5px]";
         const [from, to] = [Math.max(left, x(fromMs)), Math.min(right, x(toMs))];
         return (
           <path
             key={`${node} ${fromMs} ${role} ${epoch}`}
             d={`M${from} ${y(node) ?? 0}H${to}`}
-            className={look}
+            className={looks[role] ?? "stroke-replica"}
+            strokeWidth={role === "primary" && !isLedByAll ? 10 : 3}
           />
         );
       })}
@@ -286,14 +288,14 @@ function LifeLine({
   /** Several operations side by side leave no room for words at each. */
   readonly isAlone: boolean;
 }) {
-  const { asked, saved, answered, session, f } = life;
+  const { asked, saved, answered, by, f } = life;
   const { x, y } = layout;
   const at = saved === null ? null : { x: x(saved.atMs), y: y(saved.node) ?? 0 };
   const from = asked === null ? null : { x: x(asked.atMs), y: y(asked.node) ?? 0 };
   const words = `${halo} text-words font-city`;
   // Asked for where it is saved, it is one point with one name.
   const isOwn = saved?.node === asked?.node;
-  const who = nameOf(session.replace(/\..*$/, ""));
+  const who = nameOf(by);
   return (
     <>
       {at !== null && <Ending life={life} at={at} layout={layout} nameOf={nameOf} />}

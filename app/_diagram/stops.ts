@@ -114,8 +114,8 @@ export function momentsOf(piece: SpaceTimePiece, nameOf: NameOf): readonly Momen
     },
     { node: null, atMs: cut.toMs, text: "This cut ends" },
   ]);
-  const own = lives.flatMap(({ f, session, asked, saved, answered, gone }) => {
-    const its = `the ${nounOf(f)} of ${nameOf(session.replace(/\..*$/, ""))}`;
+  const own = lives.flatMap(({ f, by, asked, saved, answered, gone }) => {
+    const its = `the ${nounOf(f)} of ${nameOf(by)}`;
     return [
       ...(asked === null ? [] : [{ ...spot(asked), text: `A client sends ${its}` }]),
       ...(saved === null ? [] : [{ ...spot(saved), text: `${nameOf(saved.node)} saves ${its}` }]),

@@ -3,6 +3,7 @@ import { ChevronLeft, Minus, Plus } from "lucide-react";
 import { useEffect, useMemo, useRef, useState } from "react";
 import type { Loss, Stops } from "@/lib/history/space-time/losses";
 import type { PieceAsked, SpaceTimePiece } from "@/lib/history/space-time/space-time";
+import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { CheckedRun } from "@/lib/tools/solo/recorded-run";
 import { stripMs } from "@/lib/tools/solo/time";
 import { SpaceTimeDiagram } from "../_diagram/space-time-diagram";
@@ -67,8 +68,6 @@ export function Why({
   const loss = sort === "losses" && place !== null ? found.losses[place] : undefined;
   const lineName = (node: string) =>
     node === "edge" ? "Clients" : node === "coordinator" ? "Coordinator" : nameOf(node);
-  const button =
-    "inline-flex min-h-12 min-w-12 items-center justify-center rounded-[1.125rem] px-3 font-strong";
 
   function goTo(next: Sort, at: number): void {
     const stop = stops[next][at];
@@ -128,6 +127,7 @@ export function Why({
           <SpaceTimeDiagram
             piece={piece}
             sites={state.picture.sites.map(({ id }) => id)}
+            isLedByAll={everySiteWrites(state.picture.view.cluster.mode)}
             nameOf={lineName}
             onChoose={choose}
             onMove={(byMs) => pan(asked.fromMs + byMs, asked.toMs + byMs)}

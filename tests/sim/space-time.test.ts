@@ -93,7 +93,7 @@ test("votes that were added to one another are gone together, when the other sid
   const run = createSoloRun({
     ...{ ...scenario, sites, cluster: { preset: "dynamodb-global-tables" } },
     traffic: sites.map((site, i) => ({
-      ...{ session: `${site}.1`, site, everyMs: 500, fromMs: 2100 + 200 * i, toMs: 5000 },
+      ...{ session: `script-${i}`, site, everyMs: 500, fromMs: 2100 + 200 * i, toMs: 5000 },
       ...{ mix: { increment: 1 }, keys: ["votes"] },
     })),
   });
@@ -105,4 +105,8 @@ test("votes that were added to one another are gone together, when the other sid
   const { losses } = run.stops();
   expect(losses).toMatchObject([{ savedBy: "frankfurt", count: 6, why: { kind: "other-side" } }]);
   expect(losses[0]?.goneAtMs).toBeGreaterThan(6000);
+  const asked = { fromMs: 0, toMs: 9000, ops: losses.map(({ op }) => op), areLost: true };
+  expect(run.spaceTime().piece(asked).lives, "named as the headline names it").toMatchObject([
+    { by: "frankfurt" },
+  ]);
 });

@@ -7,6 +7,7 @@ import type { TraceEvent } from "../../protocol/trace";
 import type { Vector } from "../../protocol/vector";
 import type { Role } from "../../protocol/view";
 import type { City } from "../../scenario/cities";
+import { homeOf } from "../outages/waits";
 import { type Arrival, type EventOf, isArrival, isCompletion, isDiskLoss, siteOf } from "../outcomes";
 import { isWhole } from "../writes/write-kind";
 
@@ -17,7 +18,8 @@ export type TimePoint = { readonly node: string; readonly atMs: number; readonly
 export type Life = {
   readonly op: string;
   readonly f: string;
-  readonly session: string;
+  /** The city of its client; where nobody says, the name of its session. */
+  readonly by: string;
   readonly asked: TimePoint | null;
   /** Where a write was first taken in. */
   readonly saved: TimePoint | null;
@@ -82,7 +84,12 @@ export function createLives(): Lives {
       );
       const gone = saved !== undefined && isArrival(saved) ? goneAt(events, saved) : null;
       return {
-        ...{ op, f: asked.f, session: asked.session, asked: spotOf(asked) },
+        ...{
+          op,
+          f: asked.f,
+          by: homeOf(asked, []) ?? asked.session.replace(/\..*$/, ""),
+          asked: spotOf(asked),
+        },
         saved: saved === undefined ? null : spotOf(saved),
         copies: new Set(
           events.flatMap((event) => (event.kind === "apply" && event.op === op ? [event.site] : [])),
