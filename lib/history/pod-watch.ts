@@ -129,7 +129,7 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
   /** Losses of which the trace may no longer tell: the latest of them, and how many there were of each city's. */
   let recalled: readonly CityLoss[] = [];
   let forgotten: Readonly<Record<string, number>> = {};
-  let rule = "";
+  let merging = { rule: "", isByUpdates: false };
 
   function onEnd(operation: Ended): void {
     const { call, end } = operation;
@@ -180,19 +180,12 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
     return counts;
   }
 
-  function losses(nowMs: number): readonly CityLoss[] {
+  function losses(nowMs: number, winnerOver = createWinners(judge.write)): readonly CityLoss[] {
     const lost = judge.lost();
     for (const { op } of lost) if (knownAt.get(op) === undefined) knownAt.set(op, nowMs);
     const found = lossesOf({
-      ...{
-        lost,
-        saved: saved.entries,
-        rule,
-        burntMs,
-        winnerOver: createWinners(judge.write),
-        cut: cuts.latest(),
-        leaderAfter: reigns.after,
-      },
+      ...merging,
+      ...{ lost, saved: saved.entries, burntMs, winnerOver, cut: cuts.latest(), leaderAfter: reigns.after },
       knownAtMs: (op) => knownAt.get(op) ?? nowMs,
     });
     const known = new Set<string>(found.map(({ op }) => op));
@@ -205,7 +198,7 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
   return {
     add(event) {
       for (const part of parts) part.add(event);
-      if (event.kind === "view") rule = event.byUpdates ? "most-updates" : event.merge;
+      if (event.kind === "view") merging = { rule: event.merge, isByUpdates: event.byUpdates === true };
       else if (event.kind === "role") roles.set(event.site, event.role);
       else if (event.kind === "fault" && isDiskLoss(event))
         burntMs.set(siteOf(event.fields) ?? "", event.atMs);
@@ -236,25 +229,13 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
     losses,
     served: waits.served,
     act(nowMs) {
-      const outage = outages.longest(nowMs);
+      const winnerOver = createWinners(judge.write);
       return actFiguresOf(
         {
-          ...{
-            cities,
-            judge,
-            tally,
-            service,
-            steps,
-            cuts,
-            votes,
-            staleReads,
-            unreported,
-            saved: saved.entries,
-            outage,
-            rule,
-          },
-          wait: waits.longest(nowMs),
-          ...{ lostBy: lostBy(), losses: losses(nowMs) },
+          ...merging,
+          ...{ cities, judge, tally, service, steps, cuts, votes, staleReads, unreported, winnerOver },
+          ...{ saved: saved.entries, outage: outages.longest(nowMs), wait: waits.longest(nowMs) },
+          ...{ lostBy: lostBy(), losses: losses(nowMs, winnerOver) },
         },
         nowMs,
       );

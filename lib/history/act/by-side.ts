@@ -61,8 +61,7 @@ export function mergesOf(cut: Cut | null, { saved, gone, rule, keptUnderLww }: V
     return { name, own: own.map(([op]) => op) };
   });
   if (bySide.filter(({ own }) => own.length > 0).length < 2) return null;
-  const isOwnRule = rule.startsWith("lww") || rule === "most-updates";
-  const kept = isOwnRule && healedMs !== null ? null : keptUnderLww();
+  const kept = rule.startsWith("lww") && healedMs !== null ? null : keptUnderLww();
   const keptOf = (ops: readonly string[]) =>
     ops.filter((op) => (kept === null ? !gone.has(op) : kept.has(op))).length;
   const all = cast.map(([op]) => op);

@@ -14,6 +14,8 @@ export type LossSources = {
   readonly cut: Cut | null;
   /** Which rule decides between concurrent writes. */
   readonly rule: string;
+  /** Last write wins asks first which version has had more updates. */
+  readonly isByUpdates: boolean;
   /** Who led after a site that led at a time; null where nobody did. */
   readonly leaderAfter: (site: SiteId, atMs: number) => SiteId | null;
   /** When each site's disk was last lost. */
@@ -60,7 +62,7 @@ export function lossesOf(sources: LossSources): readonly CityLoss[] {
 }
 
 function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: LossSources): LossReason {
-  const { cut, leaderAfter, rule, burntMs } = sources;
+  const { cut, leaderAfter, rule, isByUpdates, burntMs } = sources;
   if (write.fate === "erased") {
     const copies = copiesOf(write, savedBy).length;
     const copied = copies > 0 && { copies };
@@ -72,7 +74,8 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
   const by = siteIdSchema.safeParse(winner?.author);
   if (!by.success || winner === undefined) return { kind: "rule", by: null, rule };
   // Some vendors let a deletion beat whatever was written meanwhile.
-  const isByClock = rule.startsWith("lww") && !(winner.f === "delete" && winner.wallMs < write.wallMs);
+  const isOlderDeletion = winner.f === "delete" && winner.wallMs < write.wallMs;
+  const isByClock = rule.startsWith("lww") && !isByUpdates && !isOlderDeletion;
   if (!isByClock) return { kind: "rule", by: by.data, rule };
   const theirsMs = winner.atMs;
   // An older write won by its clock, and that is the reason then, cut or no cut.

@@ -1,0 +1,109 @@
+import type { SiteId } from "../../protocol/ids";
+import type { CityLoss } from "../../protocol/lab/seat";
+import { listOf, sideInside } from "../../protocol/words";
+import { type Cut, keptApart, sideOf } from "../outages/cuts";
+import type { JudgedLoss } from "../writes/judge";
+import type { WinnerOver } from "../writes/winners";
+import { copiesOf } from "./losses";
+
+/** What a cause is found in. */
+type Circumstances = {
+  readonly lost: readonly JudgedLoss[];
+  readonly winnerOver: WinnerOver;
+  /** The site that acknowledged a write. */
+  readonly savedAt: (op: string) => string;
+  readonly cut: Cut | null;
+  /** Which rule decided between concurrent writes. */
+  readonly rule: string;
+  /** Last write wins asks first which version has had more updates. */
+  readonly isByUpdates: boolean;
+  /** Sites whose clocks are ahead of the others'. */
+  readonly fast: readonly string[];
+  /** For each write that lost to an older one because its clock was behind, the site that saved it. */
+  readonly slow: readonly string[];
+  readonly nameOf: (site: string) => string;
+};
+
+/** Why saved writes are gone, as one sentence without its full stop; null where none are. */
+export function causeOf(found: Circumstances): string | null {
+  const { lost } = found;
+  if (lost.length === 0) return null;
+  const overwritten = lost.filter(({ fate }) => fate === "silentlyLost");
+  return 2 * overwritten.length > lost.length ? overwrittenBecause(found) : erasedBecause(found);
+}
+
+/** The cause where writes had too few copies when their site failed or was deposed. */
+function erasedBecause({ lost, savedAt, nameOf }: Circumstances): string {
+  const author = commonest(lost.map(({ op }) => savedAt(op)));
+  const others = lost.map((write) => copiesOf(write, savedAt(write.op)));
+  if (2 * others.filter((sites) => sites.length === 0).length >= lost.length)
+    return `${nameOf(author)} had copied them to nobody`;
+  const few = others.reduce((a, b) => (b.length > a.length ? b : a));
+  const whom = few.length > 2 ? `${few.length} cities` : listOf(few.map(nameOf));
+  return `${nameOf(author)} had copied them to ${whom} only`;
+}
+
+/** A write that came so much later did not meet the other by chance: its city was frozen, or far behind. */
+const instantMs = 1_000;
+
+function overwrittenBecause(found: Circumstances): string {
+  const { lost, winnerOver, cut, rule, fast, slow, nameOf } = found;
+  if (rule === "crdt" || rule === "bounded")
+    return "Of two plain values a CRDT keeps one, whenever they were written";
+  if (found.isByUpdates) return "Of two versions the one with more updates stays, whichever is later";
+  if (!rule.startsWith("lww"))
+    return "Cities wrote without seeing each other, and the rule did not keep it all";
+  // A hybrid logical clock never orders a write before one that its site has seen, so clock skew loses
+  // writes only across a cut.
+  const [pace, wrong] = fast.length > 0 ? ["fast", fast] : ["slow", [...new Set(slow)]];
+  if (wrong.length > 0 && (rule !== "lww-hlc" || cut !== null)) {
+    const clock = `${listOf(wrong.map(nameOf))} had a ${pace} clock`;
+    if (pace === "fast" || 2 * slow.length > lost.length)
+      return `${clock}, so last write wins took older writes for newer ones`;
+    // In a large class more writes meet by chance than one city makes, and the clock is still what was broken.
+    if (cut === null) return `${clock}, which cost ${slow.length}. Other writes met at the same instant`;
+  }
+  const pairs = lost.flatMap((write) => {
+    const winner = winnerOver(write);
+    return winner === undefined ? [] : [{ write, winner }];
+  });
+  const winners = pairs.flatMap(({ write, winner }) =>
+    keptApart(cut, write, winner) ? (sideOf(cut, winner.author ?? "")?.name ?? []) : [],
+  );
+  const late = pairs.filter(({ write, winner }) => winner.atMs - write.atMs > instantMs);
+  if (winners.length === 0 && 2 * late.length > lost.length) {
+    const unaware = commonest(late.map(({ winner }) => winner.author ?? ""));
+    return `${nameOf(unaware)} wrote later without having seen them, and the later write stays`;
+  }
+  return concurrentBecause(lost.length, winners);
+}
+
+/** The cause where last write wins cost so many writes; `winners` has the side that won for each that a cut cost. */
+function concurrentBecause(lost: number, winners: readonly string[]): string {
+  if (winners.length === 0)
+    return "Cities wrote at the same instant, and each time last write wins keeps one";
+  const side = commonest(winners);
+  const isOneSided = 3 * winners.filter((name) => name === side).length >= 2 * winners.length;
+  const because = isOneSided ? `${side} wrote later` : "Neither side heard the other";
+  if (2 * winners.length < lost)
+    return `${because}, which cost ${winners.length}. Other writes met at the same instant`;
+  return isOneSided
+    ? `${because}, so last write wins kept ${sideInside(side)}’s writes`
+    : `${because}, and of each two writes the later one stays`;
+}
+
+/** The site of each write that lost to an older one because that site's clock was slow. */
+export function heldBack(slow: ReadonlySet<SiteId>, losses: readonly CityLoss[]): readonly SiteId[] {
+  const isMisjudged = ({ savedBy, why }: CityLoss) =>
+    slow.has(savedBy) &&
+    why.kind === "overwritten" &&
+    why.theirsMs < why.mineMs &&
+    why.aheadMs > why.mineMs - why.theirsMs;
+  return losses.filter(isMisjudged).map(({ savedBy }) => savedBy);
+}
+
+function commonest(names: readonly string[]): string {
+  const counts = new Map<string, number>();
+  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
+  return [...counts].reduce((a, b) => (b[1] > a[1] ? b : a), ["", 0] as [string, number])[0];
+}

@@ -1,0 +1,58 @@
+import { type SiteId, siteIdSchema } from "../../protocol/ids";
+import type { ActResult } from "../../protocol/lab/lesson";
+import type { CityLoss } from "../../protocol/lab/seat";
+import type { Write } from "../writes/writes";
+
+type FastClock = NonNullable<ActResult["fastClock"]>;
+
+/** What shows that a clock was ahead, and what it did. */
+type Evidence = {
+  /** By site, how far its clock was ahead at most, ms. */
+  readonly fast: ReadonlyMap<SiteId, number>;
+  readonly losses: readonly CityLoss[];
+  /** Saved writes, by their operations. */
+  readonly saved: Iterable<string>;
+  readonly write: (op: string) => Write | undefined;
+  readonly rule: string;
+};
+
+/** The clock that was farthest ahead, and what it did to a write of another city; null where none was. */
+export function fastClockOf({ fast, losses, saved, write, rule }: Evidence): FastClock | null {
+  const [first] = [...fast].sort(([, a], [, b]) => b - a);
+  if (first === undefined) return null;
+  const [site, aheadMs] = first;
+  const beat = beatenBy(site, losses);
+  if (beat !== null || rule !== "lww-hlc") return { site, aheadMs, beat };
+  for (const op of saved) {
+    const learned = learnedFrom(site, write(op), write);
+    if (learned !== null) return { site, aheadMs, beat, learned };
+  }
+  return { site, aheadMs, beat };
+}
+
+/** Of the saved writes that lost to an older one of that city, the one that came longest after it. */
+function beatenBy(site: SiteId, losses: readonly CityLoss[]): FastClock["beat"] {
+  const beaten = losses.flatMap(({ savedBy, why }) =>
+    savedBy !== site && why.kind === "overwritten" && why.by === site && why.theirsMs < why.mineMs
+      ? [{ site: savedBy, atMs: why.mineMs, byMs: why.theirsMs }]
+      : [],
+  );
+  const [longest = null] = beaten.sort((a, b) => b.atMs - b.byMs - (a.atMs - a.byMs));
+  return longest;
+}
+
+/**
+ * A write that rightly replaced one of the city with the fast clock, although by its own wall clock that one lay in
+ * the future: its hybrid logical clock had learned from it.
+ */
+function learnedFrom(
+  fast: SiteId,
+  later: Write | undefined,
+  write: Evidence["write"],
+): FastClock["learned"] | null {
+  const older = write(later?.over ?? "");
+  const site = siteIdSchema.safeParse(later?.author);
+  if (later === undefined || older?.author !== fast || !site.success || site.data === fast) return null;
+  const toComeMs = older.wallMs - later.wallMs;
+  return toComeMs > 0 ? { site: site.data, atMs: later.atMs, seenMs: later.atMs + toComeMs } : null;
+}
