@@ -3,7 +3,16 @@ import { hasNoLog, isCertified, isDecidedBySites, votersOf } from "../protocol/d
 import type { View } from "../protocol/view";
 import { cityOf } from "../protocol/words";
 import { eligible, furthestAhead, whyNobody } from "./eligible";
-import { hasObeyed, highestEpoch, isReigning, type Member, memberOf, type PodState, type Turn } from "./pod";
+import {
+  hasObeyed,
+  highestEpoch,
+  isReigning,
+  type Member,
+  memberOf,
+  type PodState,
+  type Turn,
+  viewMembers,
+} from "./pod";
 import { issue } from "./view";
 
 /** Begins a generation with another kind of cluster: the seed keeps its data, and every other site copies it. */
@@ -25,7 +34,9 @@ export function changeKind(
   const unsettled = isMajoritys(pod.view.cluster)
     ? "of a majority of the sites its log reaches furthest"
     : `not all sites agreed in time, and what ${city} lacks is lost`;
-  const caveat = settled ? "all sites agreed" : unsettled;
+  const isEverybodyHeard = viewMembers(pod).every(({ status }) => status === "alive");
+  const agreed = isEverybodyHeard ? "all sites agreed" : "all sites that answer agreed";
+  const caveat = settled ? agreed : unsettled;
   beginGeneration(
     turn,
     {

@@ -36,6 +36,8 @@ export function createTestimony(options: TestimonyOptions): Testimony {
   const leaders = createRecent<number, string>(remembered);
   /** The site that reported an operation first; null once a second one has confirmed it. */
   const tellers = createRecent<string, string | null>(remembered);
+  /** The site that was believed to have accepted a write. */
+  const authors = createRecent<string, string>(remembered);
   /** The last operation that each session of the edge has begun. */
   const begun = new Map<string, number>();
 
@@ -58,6 +60,8 @@ export function createTestimony(options: TestimonyOptions): Testimony {
       case "append":
         return reignObjection(site, event.position.epoch);
       case "discard":
+        // Where every site took writes, one that was cut off gives up its own in the epoch of the system after.
+        if (authors.get(event.op) === site) return null;
         return tellers.get(event.op) === null || reignObjection(site, event.position.epoch) === null
           ? null
           : "nobody else knows the write that it gave up";
@@ -118,6 +122,7 @@ export function createTestimony(options: TestimonyOptions): Testimony {
         const against = objection(event);
         if (against === null) {
           if (event.kind === "append" || event.kind === "apply") tell(event.op, site);
+          if (event.kind === "append") authors.set(event.op, site);
           return true;
         }
         refused.push(event);

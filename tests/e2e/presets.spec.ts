@@ -244,3 +244,21 @@ test("redis-sentinel: monitors in the tabs tell what they believe", async ({ con
   await until(primary, "is converted", ({ role, keys }) => role === "replica" && !("zombie" in keys));
   await expect(primary.page.getByText(/not in the surviving history/i)).toBeVisible();
 });
+
+test("what a city saved while the others changed system without it is counted as lost", async ({
+  context,
+}) => {
+  const scene = await begin(context, "yjs", 3);
+  const [first, , apart] = scene.tabs;
+  if (first === undefined || apart === undefined) throw new Error("three tabs");
+  await until(apart, "has everything", ({ keys }) => "kept" in keys);
+  await command(server, scene.lab, { do: "isolate", site: apart.site });
+  expect((await run(apart, "add", "cart", "before")).status).toBe("ok");
+  await command(server, scene.lab, { do: "configure", cluster: { preset: "postgres-async" } });
+  await until(first, "has changed system", ({ primary }) => primary !== null);
+  expect((await run(apart, "add", "cart", "after")).status).toBe("ok");
+  await command(server, scene.lab, { do: "heal" });
+  await until(apart, "gives up its writes", ({ role, keys }) => role === "replica" && !("cart" in keys));
+  await expect(scene.console.locator("body")).toContainText(/(?<!\d)2\s*lost/);
+  await expect(scene.console.locator("body")).not.toContainText("contradicts");
+});
