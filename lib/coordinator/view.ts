@@ -51,7 +51,7 @@ export function issue(turn: Turn, change: Partial<Omit<View, "number" | "reason"
 export function announce(turn: Turn): void {
   const { pod, outputs } = turn;
   remember(turn);
-  const { number, epoch, generation, primary, members, cluster, phase, reason } = pod.view;
+  const { number, epoch, generation, seed, primary, members, cluster, phase, reason } = pod.view;
   outputs.push({
     type: "record",
     event: {
@@ -59,6 +59,7 @@ export function announce(turn: Turn): void {
       number,
       epoch,
       generation,
+      ...(seed !== null && { seed }),
       primary,
       members: members.slice(),
       mode: cluster.mode,

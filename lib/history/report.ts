@@ -21,9 +21,10 @@ import { createOutages, lengthOf } from "./outages/outages";
 import { createWaits, worstOf } from "./outages/waits";
 import { isArrival, isRead, isServed } from "./outcomes";
 import { writesAndReadsOf } from "./reads/stale-reads";
+import { withKeysApart } from "./resets";
 import { fatesOf } from "./writes/fates";
 import { balance, conflictsOf } from "./writes/ledger";
-import { finalKeysOf, keysOf, keysSoFar, sitesShowing } from "./writes/standing";
+import { keysAsTheyStand, keysOf, sitesShowing } from "./writes/standing";
 
 /**
  * Everything of a report but the expectations and the replay (`replayOf`, which a sweep does without). `checks`: the properties to
@@ -33,10 +34,11 @@ export function reportOf(
   run: RunEvidence,
   checks: readonly CheckName[] = checkNames,
 ): Omit<Report, "expect"> {
-  const { events } = run;
+  const events = withKeysApart(run.events);
   const ops = operationsOf(events);
+  const asAsked = events === run.events ? ops : operationsOf(run.events);
   const { writes, staleReads } = writesAndReadsOf(events);
-  const finalOf = run.isProvisional ? keysSoFar(writes) : finalKeysOf(run);
+  const finalOf = keysAsTheyStand(run, writes);
   const fates = fatesOf(writes, finalOf);
   const { ledger, lost } = balance(ops, writes, fates, finalOf);
   const failovers = failoversOf(events);
@@ -64,7 +66,7 @@ export function reportOf(
     config: run.config,
     digest: run.digest,
     virtualMs: run.virtualMs,
-    ops: [...ops],
+    ops: [...asAsked],
     roles: [...rolesOf(events)],
     final: Object.fromEntries(run.sites.map(({ site, state }) => [site, state])),
     incidents: [
@@ -78,7 +80,7 @@ export function reportOf(
     ],
     metrics,
     ledger,
-    checks: checksOf(run, ops, checks),
+    checks: checksOf(run, asAsked, checks),
   };
 }
 

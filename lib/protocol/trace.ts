@@ -134,6 +134,8 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     epoch: z.int(),
     /** Of the data: positions of two generations cannot be compared. Absent in traces of other makers. */
     generation: z.optional(z.int()),
+    /** The site with whose data this generation began; absent where it began empty, and in older traces. */
+    seed: z.optional(siteIdSchema),
     primary: z.nullable(siteIdSchema),
     members: z.array(siteIdSchema),
     mode: z.string(),

@@ -1,5 +1,6 @@
 import { type BrowserContext, expect, type Page } from "@playwright/test";
 import { presetWords } from "../../lib/lesson/system-words";
+import type { Report } from "../../lib/protocol/report";
 import { cities } from "../../lib/scenario/cities";
 import { resolveCluster } from "../../lib/scenario/cluster";
 import { presets } from "../../lib/scenario/presets/all";
@@ -261,4 +262,22 @@ test("what a city saved while the others changed system without it is counted as
   await until(apart, "gives up its writes", ({ role, keys }) => role === "replica" && !("cart" in keys));
   await expect(scene.console.locator("body")).toContainText(/(?<!\d)2\s*lost/);
   await expect(scene.console.locator("body")).not.toContainText("contradicts");
+});
+
+test("a read that finds nothing after every city was emptied violates nothing", async ({ context }) => {
+  const scene = await begin(context, "etcd-raft", 1);
+  const [tab] = scene.tabs;
+  if (tab === undefined) throw new Error("one tab");
+  await command(server, scene.lab, { do: "reset" });
+  await until(tab, "is empty", ({ role, keys }) => role === "primary" && !("kept" in keys));
+  await putUntilOk(tab, "other", 1);
+  expect(await run(tab, "get", "kept")).toMatchObject({ status: "ok", value: null });
+  const headers = { authorization: `Bearer ${scene.lab.key}` };
+  const report = async (): Promise<Report> =>
+    (await fetch(`${server.origin}/api/labs/${scene.lab.code}/report`, { headers })).json();
+  await expect.poll(async () => (await report()).ops.at(-1)).toMatchObject({ f: "get", status: "ok" });
+  const { checks, metrics, ops } = await report();
+  expect(checks.filter(({ verdict }) => verdict === "violated")).toEqual([]);
+  expect(metrics).toMatchObject({ staleReads: 0, lostWrites: 0 });
+  expect(ops[0]?.key).toBe("kept");
 });

@@ -150,6 +150,8 @@ const leftOut = [
 test.each([
   ["dynamodb-global-tables", "postgres-async"],
   ["yjs", "postgres-async"],
+  ["yjs", "single"],
+  ["riak", "postgres-async"],
   ["postgres-async", "dynamodb-global-tables"],
 ])("a write is judged by the system that took it, though told of after the switch: %s to %s", (from, to) => {
   for (const timeline of [[], leftOut]) {

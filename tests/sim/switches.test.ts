@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { createJudge } from "../../lib/history/writes/judge";
 import type { ClusterPatch } from "../../lib/protocol/cluster";
 import { planOf } from "../../lib/scenario/plan";
 import { type Run, runPlan } from "../../lib/sim/run";
@@ -157,3 +158,19 @@ test.each(changes)(
     expect(brokenPromise(run, said)).toBeNull();
   },
 );
+
+test.each([
+  ["a field is written again under another system", 116],
+  ["a quorum replaces what a log had saved", 216],
+  ["a quorum adds to a set that a log had emptied", 3],
+])("where nothing breaks, report and wall count the same though %s (chain %i)", (_, seed) => {
+  const scenario = switchScenario(seed, []);
+  const traffic = (scenario.traffic ?? []).map((each) => ({
+    ...each,
+    everyMs: Math.max(200.013, each.everyMs),
+  }));
+  const { run } = judgeScenario({ ...scenario, traffic }, []);
+  const wall = createJudge();
+  for (const event of run.events) wall.add(event);
+  expect(run.report.metrics.lostWrites).toBe(wall.counts().lostWrites);
+});

@@ -2,7 +2,7 @@ import type { SiteId } from "../../protocol/ids";
 import type { ActResult } from "../../protocol/lab/lesson";
 import { type Cut, sideOf } from "../outages/cuts";
 import type { JudgedLoss } from "../writes/judge";
-import type { Write } from "../writes/writes";
+import type { Write } from "../writes/write";
 import { lastWhileOf } from "./service";
 
 /** A write that its client was told is saved. */

@@ -1,7 +1,7 @@
 import { type SiteId, siteIdSchema } from "../../protocol/ids";
 import type { ActResult } from "../../protocol/lab/lesson";
 import type { CityLoss } from "../../protocol/lab/seat";
-import type { Write } from "../writes/writes";
+import type { Write } from "../writes/write";
 
 type FastClock = NonNullable<ActResult["fastClock"]>;
 

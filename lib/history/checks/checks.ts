@@ -1,11 +1,14 @@
 import { canonicalJson } from "../../kernel/json";
 import { type CheckName, type CheckResult, checkNames, type ReportOp } from "../../protocol/report";
 import type { RunEvidence, SiteAtEnd } from "../evidence";
+import { operationsOf } from "../operations";
 import { type Acknowledgement, acknowledgements, splitBrainOf } from "../outages/cuts";
 import { isRead } from "../outcomes";
+import { withKeysApart } from "../resets";
 import { fatesOf } from "../writes/fates";
-import { type Fate, finalKeysOf, keysOf, sitesShowing } from "../writes/standing";
-import { saw, type Writes, writesOf } from "../writes/writes";
+import { type Fate, keysAsTheyStand, keysOf, sitesShowing } from "../writes/standing";
+import { saw, type Writes } from "../writes/write";
+import { writesOf } from "../writes/write-log";
 import { checkCausal, checkCausalConvergence } from "./causal";
 import { type Finding, holds, noEvidence, unknown, violated } from "./finding";
 import { checkLinearizable } from "./linearizable";
@@ -46,11 +49,14 @@ export type Checked = Pick<RunEvidence, "events" | "sites" | "config" | "authori
 /** The same with what each check cost, each search ending after `budget` steps. */
 export function judgementsOf(
   run: Checked,
-  ops: readonly ReportOp[],
+  asAsked: readonly ReportOp[],
   wanted: readonly CheckName[],
   budget: number,
 ): readonly Judgement[] {
-  const { events, sites, config } = run;
+  if (wanted.length === 0) return [];
+  const { sites, config } = run;
+  const events = withKeysApart(run.events);
+  const ops = events === run.events ? asAsked : operationsOf(events);
   const history = lazy(() => historyOf(ops, clockErrors(events)));
   const order = lazy(() => versionOrderOf(events));
   const linearizable = lazy(() => checkLinearizable(history(), budget));
@@ -67,7 +73,7 @@ export function judgementsOf(
     "split-brain": () => checkSplitBrain(acknowledgements(events, ops)),
     "lost-update": () => {
       const writes = writesOf(events);
-      return checkLostUpdate(ops, writes, fatesOf(writes, finalKeysOf(run)));
+      return checkLostUpdate(ops, writes, fatesOf(writes, keysAsTheyStand(run, writes)));
     },
   };
   return wanted.map((check): Judgement => {

@@ -7,7 +7,7 @@ import type { ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import type { City } from "../../scenario/cities";
 import { isRead, siteOf } from "../outcomes";
-import type { Write } from "../writes/writes";
+import type { Write } from "../writes/write";
 
 /** What one side of a cut network saved while it was cut. */
 export type SideSaved = Side & {

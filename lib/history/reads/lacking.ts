@@ -6,8 +6,8 @@ import type { Vector } from "../../protocol/vector";
 import type { Ended } from "../operations";
 import { type Arrival, type EventOf, isArrival, isDiskLoss, isRead, siteOf } from "../outcomes";
 import { createRecent, type Recent } from "../recent";
+import type { Write } from "../writes/write";
 import { canEmpty, carries, merges } from "../writes/write-kind";
-import type { Write } from "../writes/writes";
 
 /** Finds reads that lacked writes which had been saved before they were asked, wherever that was. */
 export type LackFinder = {

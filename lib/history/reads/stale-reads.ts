@@ -3,7 +3,8 @@ import { createClientOps } from "../operations";
 import { isRead } from "../outcomes";
 import { createRecent } from "../recent";
 import { type Fate, isLoss } from "../writes/standing";
-import { createWriteLog, type Write, type Writes } from "../writes/writes";
+import type { Write, Writes } from "../writes/write";
+import { createWriteLog } from "../writes/write-log";
 import { createLackFinder, type LackFinder } from "./lacking";
 
 /** Reads that lacked a write which had been saved before they were asked, wherever that was. */

@@ -1,5 +1,7 @@
+import { covers } from "../../clock/vector";
 import { hasNoLog } from "../../protocol/deciders";
-import type { EventOf } from "../outcomes";
+import type { Vector } from "../../protocol/vector";
+import type { Arrival, EventOf } from "../outcomes";
 
 /** A time in which many sites take writes of the same data, so that a merge rule decides between them. */
 export type Era = {
@@ -10,7 +12,15 @@ export type Era = {
 };
 
 /** One generation of the data, which began with an epoch; `era` is null while there is one log. */
-type Generation = { readonly number: number; readonly fromEpoch: number; era: Era | null };
+type Generation = {
+  readonly number: number;
+  readonly fromEpoch: number;
+  /** It began with the data of one site, and not empty. */
+  readonly isSeeded: boolean;
+  era: Era | null;
+  /** What the author of its first write had seen before: no more than that was taken over. */
+  takenOver: Vector | null;
+};
 
 /** Follows the views of a trace. */
 type Eras = {
@@ -18,14 +28,20 @@ type Eras = {
   readonly now: () => Generation;
   /** That of a write: a site that is cut off goes on in the old one, and live any site may tell of it late. */
   readonly of: (epoch: number) => Generation;
+  /** True where this is the first write of a generation, which shows what it began with. */
+  readonly onAppend: (write: Arrival) => boolean;
+  /** True for a write that the site with whose data a later generation began had never received. */
+  readonly isLeftOut: (epoch: number, shadow: Vector) => boolean;
 };
 
 const generationsKept = 100;
 
 /** Starts before the first view. */
 export function createEras(): Eras {
-  let now: Generation = { number: 0, fromEpoch: 0, era: null };
+  let now: Generation = { number: 0, fromEpoch: 0, isSeeded: false, era: null, takenOver: null };
   let past: readonly Generation[] = [];
+  const of = (epoch: number) =>
+    epoch >= now.fromEpoch ? now : (past.findLast(({ fromEpoch }) => fromEpoch <= epoch) ?? now);
   return {
     onView(view) {
       const { mode, merge: rule, generation: number = now.number } = view;
@@ -39,11 +55,29 @@ export function createEras(): Eras {
       if (era !== null) era.isOver = true;
       if (!isSameData) {
         past = [...past, now].slice(-generationsKept);
-        now = { number, fromEpoch: view.epoch, era: null };
+        now = {
+          number,
+          fromEpoch: view.epoch,
+          isSeeded: view.seed !== undefined,
+          era: null,
+          takenOver: null,
+        };
       }
       now.era = hasNoLog(view) ? { mode, rule, isOver: false } : null;
     },
     now: () => now,
-    of: (epoch) => (epoch >= now.fromEpoch ? now : (past.findLast((one) => one.fromEpoch <= epoch) ?? now)),
+    of,
+    onAppend({ position, shadow }) {
+      const generation = of(position.epoch);
+      if (!generation.isSeeded || generation.takenOver !== null) return false;
+      generation.takenOver = shadow;
+      return true;
+    },
+    isLeftOut(epoch, shadow) {
+      if (epoch >= now.fromEpoch) return false;
+      const later = [...past, now].filter(({ fromEpoch }) => fromEpoch > epoch);
+      const takenOver = later.find((one) => one.takenOver !== null || !one.isSeeded)?.takenOver ?? null;
+      return takenOver !== null && !covers(takenOver, shadow);
+    },
   };
 }

@@ -12,8 +12,8 @@ import {
   standingOn,
   tookAway,
 } from "./standing";
+import { saw, type Write, type Writes } from "./write";
 import { canEmpty, carries, fieldOf, isOfOneField, isWhole, keepsUnread, merges, slotOf } from "./write-kind";
-import { saw, type Write, type Writes } from "./writes";
 
 /**
  * Judges every write of a run by what its key shows in the end. A write counts as lost only if a site that held it
@@ -47,6 +47,7 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
   const named = new Map(on.map((write) => [write.op, write]));
   const key: OnKey = { on, named, takers: takersIn(on) };
   const sameAs = sameRevisions(on);
+  const afterLog = on.filter(({ era }) => era !== null);
   const fates = new Map<string, Fate>();
 
   function fateOf(write: Write): Fate {
@@ -90,7 +91,8 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
     // When the mode changed, the data went on as the one value that the application's rules had made, and
     // this write is in it.
     if (rule === "app" && write.era?.isOver) return "merged";
-    return rule === null ? "erased" : "silentlyLost";
+    if (rule !== null) return "silentlyLost";
+    return isReplacedAfterLog(write, afterLog) ? "overwrittenKnowingly" : "erased";
   }
 
   /**
@@ -187,6 +189,11 @@ function isSeenIn(writes: readonly Write[], write: Write): boolean {
   return findAfter(writes, write, (other) => saw(other, write)) !== undefined;
 }
 
+/** The system that took over from a log may name no parent: its coordinator held no copy, or found the key emptied. */
+function isReplacedAfterLog(write: Write, afterLog: readonly Write[]): boolean {
+  return afterLog.some((other) => (isWhole(other.f) || canEmpty(write.f)) && saw(other, write));
+}
+
 /** A write that was lost with the same disk is no witness. */
 function isSeenByKept(writes: readonly Write[], write: Write): boolean {
   return findAfter(writes, write, (other) => other.holders.size > 0 && saw(other, write)) !== undefined;
@@ -213,9 +220,11 @@ function fateInField(write: Write, final: FinalKey, key: OnKey, heirs: readonly 
   for (const fate of ["surviving", "overwrittenKnowingly", "silentlyLost"] as const)
     if (heirs.includes(fate)) return fate;
   const isBeaten = knownAmong(write.yieldedTo, key).some((other) => !saw(other, write));
+  // Under another system a write of the same field names the record before it as its parent, not the field.
+  const canReplace = (other: Write) =>
+    other.f === "patch" ? other.era !== write.era && !carries(other, write) : !adds(other.f);
   const isReplaced = key.on.some(
-    (other) =>
-      !adds(other.f) && other.f !== "patch" && (saw(other, write) || tookAway(other, write, key.named)),
+    (other) => canReplace(other) && (saw(other, write) || tookAway(other, write, key.named)),
   );
   if (isReplaced && !isBeaten) return "overwrittenKnowingly";
   return write.holders.size === 0 ? "erased" : "silentlyLost";

@@ -5,7 +5,8 @@ import { isCompletion, isRead } from "../outcomes";
 import { createRecent } from "../recent";
 import { fatesOn, isSilentConflict } from "./fates";
 import { type Fate, isLoss, standingOn } from "./standing";
-import { createWriteLog, type Write } from "./writes";
+import type { Write } from "./write";
+import { createWriteLog } from "./write-log";
 
 /**
  * Judges what becomes of writes while a run goes on: it takes what the trace tells for what the sites show. The

@@ -3,7 +3,7 @@ import type { TraceEvent } from "../../protocol/trace";
 import { isArrival, isRead } from "../outcomes";
 import { isSilentConflict } from "./fates";
 import { type Fate, type FinalKey, isLoss } from "./standing";
-import type { Writes } from "./writes";
+import type { Writes } from "./write";
 
 /** The ledger and the acknowledged writes that are gone. */
 type Balance = {

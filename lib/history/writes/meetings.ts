@@ -7,8 +7,8 @@ import type { TraceEvent } from "../../protocol/trace";
 import { type Arrival, type EventOf, isArrival } from "../outcomes";
 import { createRecent } from "../recent";
 import { createEras } from "./eras";
+import type { Write } from "./write";
 import { carries, fieldOf, isOfOneField, keepsUnread, merges } from "./write-kind";
-import type { Write } from "./writes";
 
 /** One of the writes that met: what it was, where it was made, and when, in truth and by the clock there. */
 type Made = {

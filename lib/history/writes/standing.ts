@@ -1,8 +1,8 @@
 import type { Json } from "../../kernel/json";
 import { placementOf } from "../../protocol/ring";
 import type { RunEvidence, SiteAtEnd } from "../evidence";
+import { hasRead, saw, type Write, type Writes } from "./write";
 import { isOfOneField, isWhole, keepsUnread, merges } from "./write-kind";
-import { hasRead, saw, type Write, type Writes } from "./writes";
 
 /** What became of a write by the end, as a report's `ledger` counts it. */
 export type Fate = "surviving" | "overwrittenKnowingly" | "merged" | "silentlyLost" | "erased";
@@ -187,10 +187,15 @@ function isBefore({ endedMs, errMs }: Write, later: Write): boolean {
   return endedMs !== null && endedMs <= later.atMs + errMs + later.errMs;
 }
 
+type Run = Pick<RunEvidence, "sites" | "authority" | "events" | "config" | "isProvisional">;
+
+/** What the writes of a run are held against. */
+export function keysAsTheyStand(run: Run, writes: Writes): (key: string) => FinalKey {
+  return run.isProvisional ? keysSoFar(writes) : finalKeysOf(run);
+}
+
 /** What each key shows at the end, at the site whose history counts. */
-export function finalKeysOf(
-  run: Pick<RunEvidence, "sites" | "authority" | "events" | "config">,
-): (key: string) => FinalKey {
+function finalKeysOf(run: Run): (key: string) => FinalKey {
   const showing = sitesShowing(run);
   return (key) => {
     const sites = showing(key);
@@ -208,7 +213,7 @@ export function finalKeysOf(
  * What each key shows while a run goes on: what the sites hold by now is newer than what the trace tells, and a
  * write that nobody has told of yet would make all those under it look lost.
  */
-export function keysSoFar(writes: Writes): (key: string) => FinalKey {
+function keysSoFar(writes: Writes): (key: string) => FinalKey {
   const byKey = new Map<string, Write[]>();
   for (const write of writes.values()) add(byKey, write.key, write);
   return (key) => standingOn(byKey.get(key) ?? []);

@@ -1,5 +1,5 @@
+import { saw, type Write } from "./write";
 import { isWhole } from "./write-kind";
-import { saw, type Write } from "./writes";
 
 /** Tells to which write one was lost; undefined where the trace does not say, or not yet. */
 export type WinnerOver = (lost: Write) => Write | undefined;

@@ -4,7 +4,7 @@ import { fatesOf } from "../../../lib/history/writes/fates";
 import { createJudge } from "../../../lib/history/writes/judge";
 import { balance } from "../../../lib/history/writes/ledger";
 import type { FinalKey } from "../../../lib/history/writes/standing";
-import { writesOf } from "../../../lib/history/writes/writes";
+import { writesOf } from "../../../lib/history/writes/write-log";
 import type { TraceEvent } from "../../../lib/protocol/trace";
 import { arrival, discard, done, fault, invoke, traceOf, view } from "./events";
 

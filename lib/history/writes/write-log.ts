@@ -1,8 +1,6 @@
 import { covers } from "../../clock/vector";
-import type { Json } from "../../kernel/json";
 import type { Position } from "../../protocol/position";
 import type { TraceEvent } from "../../protocol/trace";
-import type { Vector } from "../../protocol/vector";
 import {
   type Arrival,
   type Completion,
@@ -14,64 +12,9 @@ import {
   siteOf,
 } from "../outcomes";
 import { createRecent } from "../recent";
-import { createEras, type Era } from "./eras";
+import { createEras } from "./eras";
+import { type Write, type Writes, writeIn } from "./write";
 import { isWhole, keepsUnread } from "./write-kind";
-
-/** One write as the trace knows it: where it came from, what it replaced, who has it. */
-export type Write = {
-  /** Rises in the order in which writes were accepted. */
-  readonly n: number;
-  readonly op: string;
-  readonly key: string;
-  f: string;
-  arg: Json;
-  readonly shadow: Vector;
-  /** Its place among the writes of its own site; null where there is one log. */
-  readonly dot: { readonly stream: string; readonly seq: number } | null;
-  /** What its session had read of the key, wherever that was. */
-  readonly read: Vector;
-  readonly wallMs: number;
-  /** When its author accepted it, or the first time anybody else was seen to have it. */
-  atMs: number;
-  /** When its client was told what became of it; null before. */
-  endedMs: number | null;
-  /** How far the clocks of those who told of it may be wrong. */
-  errMs: number;
-  /** The time of many writers in which it was made; null where there was one log. */
-  readonly era: Era | null;
-  /** The reign that carried it out: the last one, where a client's site asked several primaries for it. */
-  readonly epoch: number;
-  /** Where the log has it; null where there is none. */
-  place: LogPlace | null;
-  /** The site that accepted it; null while only others have told of it. */
-  author: string | null;
-  /** The version that its author replaced; null when there was none, or its author's trace is missing. */
-  over: string | null;
-  /** True where its author's site showed nothing of the key, not even a deletion, and then this write. */
-  onNothing: boolean;
-  /** In a quorum, what it took the place of at each site that it came to, and when it first did. */
-  readonly tookOver: Map<string, number>;
-  /** When a site first showed another write instead of it; null before. */
-  beatenMs: number | null;
-  /** Versions that a site showed instead of it when the two met there. */
-  readonly yieldedTo: Set<string>;
-  /** By the sites that show another write in place of it, as things stand: that one. */
-  readonly beatenAt: Map<string, string>;
-  /** Sites that have it on a disk that was not lost since. */
-  readonly holders: Set<string>;
-  /** Sites that had it and took it out of their history, or lost their disk. */
-  formerHolders: readonly string[];
-  /** True once a site took it out of its history, unless a site took it in again or the primary has it. */
-  discarded: boolean;
-  /** Beyond the end of the log with which the present reign began: lost, even if a site still holds it. */
-  absent: boolean;
-};
-
-/** A place in one log: positions of two generations cannot be compared. */
-type LogPlace = Position & { readonly generation: number };
-
-/** All writes of a run, by the operation's id, in the order in which they were accepted. */
-export type Writes = ReadonlyMap<string, Write>;
 
 /** Collects the writes of a whole trace. */
 export function writesOf(events: readonly TraceEvent[]): Writes {
@@ -148,7 +91,9 @@ export function createWriteLog(): WriteLog {
     // in them are lost too.
     if (event.atMs - event.errMs >= (burntMs.get(site) ?? Number.NEGATIVE_INFINITY)) write.holders.add(site);
     // Who tells late of a system that is over does not bring back what the next one left out.
-    if (write.era?.isOver !== true) write.discarded = write.absent = false;
+    if (write.era?.isOver !== true) write.discarded = false;
+    if (kind === "append" && eras.onAppend(event)) leaveOut();
+    write.absent = eras.isLeftOut(position.epoch, write.shadow);
     write.errMs = Math.max(write.errMs, event.errMs);
     if (kind === "append") {
       write.atMs = Math.min(write.atMs, event.atMs);
@@ -161,6 +106,13 @@ export function createWriteLog(): WriteLog {
       write.place = { epoch: position.epoch, lsn: position.lsn, generation: eras.of(position.epoch).number };
     meet(write, event);
     replace(write, event);
+  }
+
+  /** Not every site tells of all that it gives up: a quorum names its last versions only, and a spare names none. */
+  function leaveOut(): void {
+    for (const write of [...lives.values()].flat())
+      write.absent ||= eras.isLeftOut(write.epoch, write.shadow);
+    changed = new Set(byKey.keys());
   }
 
   /** A coordinator's stamps rise. Where it read for two writes at once, the first may never be seen to meet the second. */
@@ -335,38 +287,6 @@ function answer(write: Write, { atMs, errMs }: Completion): void {
   write.errMs = Math.max(write.errMs, errMs);
 }
 
-function writeIn(event: Arrival, n: number, era: Era | null): Write {
-  const { op, key, f, arg, shadow, wallMs, atMs, errMs, stream, position, read = {} } = event;
-  return {
-    n,
-    op,
-    key,
-    f,
-    arg,
-    shadow,
-    dot: stream === undefined ? null : { stream, seq: position.lsn },
-    read,
-    wallMs,
-    atMs,
-    endedMs: null,
-    errMs,
-    era,
-    epoch: position.epoch,
-    place: null,
-    author: null,
-    over: null,
-    onNothing: false,
-    tookOver: new Map(),
-    beatenMs: null,
-    yieldedTo: new Set(),
-    beatenAt: new Map(),
-    holders: new Set(),
-    formerHolders: [],
-    discarded: false,
-    absent: false,
-  };
-}
-
 /**
  * Of the entries of a retried write, that of the latest epoch which did not lose it. The others are not
  * in the surviving log.
@@ -382,15 +302,4 @@ function takeFrom(site: string, write: Write): boolean {
   const had = write.holders.delete(site);
   if (had) write.formerHolders = [...write.formerHolders, site];
   return had;
-}
-
-/** True when `earlier` had happened before `later`, as far as the site or the session of `later` could know. */
-export function saw(later: Write, earlier: Write): boolean {
-  if (later === earlier) return false;
-  return hasRead(later, earlier) || covers(later.shadow, earlier.shadow);
-}
-
-/** True when the session of `later` had read `earlier`, or what had replaced it. */
-export function hasRead(later: Write, { dot, key }: Write): boolean {
-  return dot !== null && later.key === key && (later.read[dot.stream] ?? 0) >= dot.seq;
 }
