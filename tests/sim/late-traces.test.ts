@@ -1,9 +1,13 @@
 import { expect, test } from "vitest";
+import { checksOf } from "../../lib/history/checks/checks";
 import { inCausalOrder } from "../../lib/history/in-order";
+import { operationsOf } from "../../lib/history/operations";
+import { isArrival } from "../../lib/history/outcomes";
 import { createPodWatch } from "../../lib/history/pod-watch";
 import { createSpaceTime } from "../../lib/history/space-time/space-time";
 import { replayOf } from "../../lib/history/writes/replay";
 import { must } from "../../lib/kernel/assert";
+import type { Cluster } from "../../lib/protocol/cluster";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { shipEveryMs } from "../../lib/runtime/shipping";
 import { cities } from "../../lib/scenario/cities";
@@ -226,4 +230,28 @@ test("a sibling that a switch left out stays lost when a copy of it is told of l
   const watch = createPodWatch(room);
   for (const event of events.toSorted((a, b) => toldAt(a) - toldAt(b))) watch.add(event);
   expect([report.metrics.lostWrites, watch.figures().lostWrites]).toEqual([1, 1]);
+});
+
+function linearizable(events: readonly TraceEvent[], config: Cluster) {
+  const run = { events, sites: [], config, authority: null, isProvisional: true };
+  return checksOf(run, operationsOf(events), ["linearizable"])[0]?.verdict;
+}
+
+test("votes in a consensus violate nothing where a tab's last events never came", () => {
+  const { events, report } = smallClass({ preset: "etcd-raft" }, { increment: 2, get: 1 });
+  const told = events.filter(({ site, atMs }) => site !== sites[1] || atMs < 13_000);
+  // Votes without an answer in the cut are more than the search gets through, in the whole trace too.
+  expect([events, told].map((trace) => linearizable(trace, report.config))).toEqual(["unknown", "unknown"]);
+});
+
+test("a read of a city's write that nobody has told of yet is no violation; of nobody's write it is", () => {
+  const { events, report } = smallClass({ preset: "etcd-raft" }, { put: 1, get: 1 });
+  const told = events.filter(
+    (event) => event.atMs < 11_000 || (event.site !== sites[1] && !isArrival(event)),
+  );
+  expect(linearizable(told, report.config)).toBe("holds");
+  const invented = events.map((event) =>
+    event.kind === "ok" && event.f === "get" ? { ...event, version: "ghost:1" } : event,
+  );
+  expect(linearizable(invented, report.config)).toBe("violated");
 });

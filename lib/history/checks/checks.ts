@@ -13,7 +13,7 @@ import { checkCausal, checkCausalConvergence } from "./causal";
 import { type Finding, holds, noEvidence, unknown, violated } from "./finding";
 import { checkLinearizable } from "./linearizable";
 import { promises } from "./promises";
-import { clockErrors, historyOf } from "./record";
+import { clockErrors, historyOf, withUntold } from "./record";
 import { checkSequential } from "./sequential";
 import { checkGuarantee } from "./sessions";
 import { versionOrderOf } from "./version-order";
@@ -57,7 +57,9 @@ export function judgementsOf(
   const { sites, config } = run;
   const events = withKeysApart(run.events);
   const ops = events === run.events ? asAsked : operationsOf(events);
-  const history = lazy(() => historyOf(ops, clockErrors(events)));
+  const history = lazy(() =>
+    historyOf(run.isProvisional ? withUntold(ops, events) : ops, clockErrors(events)),
+  );
   const order = lazy(() => versionOrderOf(events));
   const linearizable = lazy(() => checkLinearizable(history(), budget));
   const finders: Readonly<Record<CheckName, () => Finding>> = {

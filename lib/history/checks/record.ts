@@ -2,7 +2,7 @@ import type { Json } from "../../kernel/json";
 import type { ReportOp } from "../../protocol/report";
 import { valuesIn } from "../../protocol/siblings";
 import type { TraceEvent } from "../../protocol/trace";
-import { isCompletion, isRead } from "../outcomes";
+import { isArrival, isCompletion, isRead } from "../outcomes";
 import type { Contradiction } from "./finding";
 
 /**
@@ -52,6 +52,34 @@ export function historyOf(reported: readonly ReportOp[], errMs: (id: string) => 
     .filter((op) => !isNothingKnown(op, deleted));
   return { ops: ops.sort((a, b) => a.call - b.call), failed };
 }
+
+/**
+ * A tab may close before it has told of its last write, and its trace may be late. A write that only other sites tell of
+ * was asked for at some time, with an outcome unknown. A read of a city's write that nobody has told of proves nothing.
+ */
+export function withUntold(ops: readonly ReportOp[], events: readonly TraceEvent[]): readonly ReportOp[] {
+  const known = new Set(ops.map(({ id }) => id));
+  const lastToldMs = new Map(events.map(({ site, atMs, errMs }) => [site as string, atMs - errMs]));
+  const untold: ReportOp[] = [];
+  for (const event of events) {
+    if (!isArrival(event) || known.has(event.op)) continue;
+    const { op: id, f, key, arg } = event;
+    known.add(id);
+    // After the last that its city has told; else it is older than the trace.
+    const sinceMs = lastToldMs.get(cityIn(id)) ?? 0;
+    const callMs = sinceMs <= event.atMs ? sinceMs : 0;
+    untold.push({
+      ...{ id, session: id, site: "route", f, key, arg: arg as ReportOp["arg"], value: null, version: null },
+      ...{ status: "unknown", callMs, retMs: null, error: null, servedBy: null, epoch: 0 },
+    });
+  }
+  const isAhead = ({ f, version }: ReportOp) =>
+    isRead(f) && version !== null && !known.has(version) && lastToldMs.has(cityIn(version));
+  return [...untold, ...ops.filter((op) => !isAhead(op))];
+}
+
+/** A student's session is named after the city: `lima.1:7`. */
+const cityIn = (op: string) => op.split(".")[0] ?? "";
 
 function checkOp(op: ReportOp, errMs: number): CheckOp {
   const isOk = op.status === "ok";
