@@ -3,6 +3,7 @@ import { mkdtempSync, readdirSync, rmSync, statSync, truncateSync } from "node:f
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { clientTimeoutMs } from "../../server/pod/edge";
 import { freePort } from "../free-port";
 import { findings } from "../soak/findings";
 import { sit, type WritingSeat } from "../soak/seat";
@@ -50,6 +51,7 @@ async function openClass(): Promise<typeof school> {
   const saved = new Set<string>();
   const savedAt: number[] = [];
   let count = 0;
+  let unanswered = 0;
   let isWriting = true;
   const writing = setInterval(() => {
     for (const { claim, control } of seats) {
@@ -58,11 +60,16 @@ async function openClass(): Promise<typeof school> {
       const value = `${lab.code}-${count}`;
       const session = `${claim.site}.${claim.incarnation}`;
       const op = { f: "put", key: `k${count % 20}`, value };
-      control.emit("run", { opId: `${session}:${count}`, session, op }, ({ status }: { status: string }) => {
-        if (status !== "ok") return;
-        saved.add(value);
-        savedAt.push(performance.now());
-      });
+      const wish = { opId: `${session}:${count}`, session, op };
+      unanswered += 1;
+      control
+        .timeout(2 * clientTimeoutMs)
+        .emit("run", wish, (_: Error | null, answer?: { status: string }) => {
+          unanswered -= 1;
+          if (answer?.status !== "ok") return;
+          saved.add(value);
+          savedAt.push(performance.now());
+        });
     }
   }, 100);
   return {
@@ -73,6 +80,8 @@ async function openClass(): Promise<typeof school> {
     },
     async rest(meanwhile) {
       isWriting = false;
+      // One that is answered only while the trace is being read would be saved, and not in it.
+      await until("every write has its answer", () => unanswered === 0);
       await until("the server has heard all", () => seats.every(({ disk }) => disk.backlog.length === 0));
       await meanwhile().finally(() => {
         isWriting = true;
