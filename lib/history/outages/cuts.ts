@@ -6,7 +6,7 @@ import type { SiteId } from "../../protocol/ids";
 import type { ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import type { City } from "../../scenario/cities";
-import { isRead, siteOf } from "../outcomes";
+import { type Arrival, isRead, siteOf } from "../outcomes";
 import type { Write } from "../writes/write";
 
 /** What one side of a cut network saved while it was cut. */
@@ -157,9 +157,12 @@ export function acknowledgements(
 ): readonly Acknowledgement[] {
   const manyWriters = manyWriterTimes(events);
   const sentMs = answersOf(events);
+  const acceptedMs = acceptancesOf(events);
   return ops.flatMap((op) => {
     if (op.status !== "ok" || isRead(op.f) || manyWriters(op.callMs)) return [];
-    const atMs = sentMs.get(`${op.servedBy} ${op.id}`) ?? (op.site === op.servedBy ? op.retMs : op.callMs);
+    const name = `${op.servedBy} ${op.id}`;
+    const atMs =
+      sentMs.get(name) ?? (op.site === op.servedBy ? op.retMs : (acceptedMs.get(name) ?? op.callMs));
     return atMs === null ? [] : [{ op, atMs }];
   });
 }
@@ -196,7 +199,13 @@ function isOlder(a: Acknowledgement, b: Acknowledgement): boolean {
   return (a.op.servedBy ?? "") < (b.op.servedBy ?? "");
 }
 
-/** When a primary sent its answer off; where the trace lacks it, the call is the earliest it can have been. */
+/** When a primary took a write in: it answered no sooner, though the write may have been asked of the one before. */
+function acceptancesOf(events: readonly TraceEvent[]): ReadonlyMap<string, number> {
+  const appends = events.filter((event): event is Arrival => event.kind === "append");
+  return new Map(appends.map(({ site, op, atMs }) => [`${site} ${op}`, atMs]));
+}
+
+/** When a primary sent its answer off. A busy site traces no messages. */
 function answersOf(events: readonly TraceEvent[]): ReadonlyMap<string, number> {
   const sent = new Map<string, number>();
   for (const event of events) {

@@ -102,3 +102,14 @@ test("a clock that jumps back makes a session's own later write lose", () => {
   expect(checked("monotonic-writes", met, ops, { mode: "active-active" }).verdict).toBe("violated");
   expect(checked("read-your-writes", met, ops, { mode: "active-active" }).verdict).toBe("violated");
 });
+
+test("a write that was asked of one leader and saved by the next is no split brain", () => {
+  const events = traceOf(
+    [0, "pune", invoke("p:1")],
+    [500, "mumbai", invoke("m:1")],
+    [501, "mumbai", done("m:1", "mumbai", 1)],
+    [1500, "tokyo", arrival("append", "p:1", { tokyo: 1 }, null, "p:1", "put", 2)],
+    [1700, "pune", done("p:1", "tokyo", 2)],
+  );
+  expect(checked("split-brain", events).verdict).toBe("holds");
+});
