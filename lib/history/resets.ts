@@ -1,7 +1,5 @@
 import type { TraceEvent } from "../protocol/trace";
-
-/** The view with which a pod began anew, empty. */
-type Reset = { readonly epoch: number; readonly atMs: number };
+import type { EventOf } from "./outcomes";
 
 /**
  * A key from before the operator emptied the pod is another register than the key of that name afterwards: a read that
@@ -28,9 +26,9 @@ export function withKeysApart(events: readonly TraceEvent[]): readonly TraceEven
 
 const opOf = (event: Extract<TraceEvent, { key: string }>) => ("id" in event ? event.id : event.op);
 
-/** The order is given first; the view follows when the sites have paused their writes. */
-function resetsIn(events: readonly TraceEvent[]): readonly Reset[] {
-  const resets: Reset[] = [];
+/** The views with which a pod began anew, empty. Each follows its order, once the sites have paused their writes. */
+export function resetsIn(events: readonly TraceEvent[]): readonly EventOf<"view">[] {
+  const resets: EventOf<"view">[] = [];
   let isOrdered = false;
   let generation = 0;
   for (const event of events) {

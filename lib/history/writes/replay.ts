@@ -16,6 +16,7 @@ import {
   isRead,
   siteOf,
 } from "../outcomes";
+import { resetsIn } from "../resets";
 import { createReplaySites, type ReplaySites } from "./replay-sites";
 
 /** What every merge rule makes of one history, and what it did to the writes that met in it. */
@@ -45,19 +46,13 @@ type Config = Pick<Cluster, "lww" | "app">;
 export function replayOf(events: readonly TraceEvent[], config: Config): Replay {
   const vanished = vanishedIn(events);
   let play = begin(config);
-  let isEmptied = false;
-  let generation = 0;
+  const resets = resetsIn(events);
   for (const event of events) {
     if (event.kind === "view") {
       // The operator has emptied the pod: what it held before is no part of what it holds now.
-      if (isEmptied && (event.generation ?? 0) > generation) {
-        play = begin(config);
-        isEmptied = false;
-      }
-      generation = Math.max(generation, event.generation ?? 0);
+      if (resets.includes(event)) play = begin(config);
       onView(play, event);
-    } else if (event.kind === "fault" && event.verb === "reset") isEmptied = true;
-    else if (isArrival(event) && !vanished.has(event.op)) onArrival(play, event);
+    } else if (isArrival(event) && !vanished.has(event.op)) onArrival(play, event);
     else if (isCompletion(event)) onCompletion(play, event);
   }
   return end(play);
