@@ -102,8 +102,10 @@ export function progress(turn: Turn): boolean {
   const settled = isSettled(pod, change);
   const isDue = settled || now - change.sinceMono >= patienceMs(pod, change);
   if (!isDue) return true;
-  if (!isQuiet(pod, change, now)) {
-    if (waitsForLease(pod, plan)) return true;
+  const mayStillWrite = !isQuiet(pod, change, now);
+  if (mayStillWrite && waitsForLease(pod, plan)) return true;
+  // A reset carries nothing over, so it needs nobody's pause: a late primary empties itself when it hears of it.
+  if (mayStillWrite && plan.kind !== "reset") {
     pod.change = null;
     const who = pod.view.primary === null ? "The primary" : cityOf(pod.view.primary);
     issue(turn, { phase: "serving" }, `The change is given up: ${who} did not pause its writes in time.`);

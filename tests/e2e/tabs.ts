@@ -106,7 +106,8 @@ export async function until(tab: Tab, what: string, probe: (seat: SeatState) => 
     .poll(
       async () => {
         last = await state(tab);
-        return probe(last);
+        // A failure prints what it received: the state that the tab was left in.
+        return probe(last) || last;
       },
       { message: `${tab.site}: ${what}`, timeout: 30_000, intervals: [100] },
     )

@@ -75,6 +75,15 @@ test("[C101] a change of who decides drains and begins anew; an unpausable prima
   expect(pod.view().reason).toContain("did not pause its writes in time");
 });
 
+test.each(["etcd-raft", "redis-sentinel"])("[C63] %s is emptied although its primary is late", (preset) => {
+  const pod = runningPod({ preset });
+  claim(pod, "pune", 5);
+  pod.life("pune").frozen = true;
+  pod.reset();
+  pod.run(4000);
+  expect(pod.view()).toMatchObject({ phase: "serving", generation: 1, epoch: 6, primary: null, seed: null });
+});
+
 test("[C83] a healthy primary whose store lost its majority is not renewed, and nobody takes over", () => {
   const pod = runningPod({ store: { members: ["mumbai", "pune", "delhi"].map(city), failsafe: false } });
   pod.run(1000);
