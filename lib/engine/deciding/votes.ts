@@ -245,6 +245,8 @@ function publish({ shell }: Monitor): void {
 function configure(monitor: Monitor, next: Leadership): void {
   const { site } = monitor.shell;
   const { configuration } = site;
+  // Of older data: it would outrank the founder, who is configured in no epoch.
+  if (next.epoch < site.generationSince) return;
   if (configuration !== null && !outranks(next, configuration, site.view?.members ?? [])) return;
   site.configuration = next;
   monitor.answers.clear();

@@ -143,7 +143,9 @@ export function primarysAccount({ shell, watch }: Monitor, primary: SiteId): Acc
 export function noticeRestart(monitor: Monitor, primary: SiteId): void {
   const { site } = monitor.shell;
   const account = primarysAccount(monitor, primary);
-  const isAbdicated = account !== null && !account.leads && account.epoch <= (site.configuration?.epoch ?? 0);
+  // A founder that never led is in the epoch in which its generation began.
+  const epoch = Math.max(site.configuration?.epoch ?? 0, site.generationSince);
+  const isAbdicated = account !== null && !account.leads && account.epoch <= epoch;
   monitor.restartedMono = isAbdicated ? (monitor.restartedMono ?? site.now.mono) : null;
 }
 

@@ -1,0 +1,54 @@
+import { expect, test } from "vitest";
+import { cities } from "../../lib/scenario/cities";
+import { planOf } from "../../lib/scenario/plan";
+import { presets } from "../../lib/scenario/presets/all";
+import { runPlan } from "../../lib/sim/run";
+import type { World } from "../../lib/sim/world";
+
+const resetMs = 9_000;
+const backMs = 15_000;
+const site = cities[0]?.id;
+
+/** What befalls the first city around the reset; at 4 s the others have time to replace it before. */
+const accidents = {
+  "is late": [
+    { atMs: resetMs - 100, do: "pause", site },
+    { atMs: backMs, do: "resume", site },
+  ],
+  "comes back without its disk": [
+    { atMs: 4_000, do: "crash", site, disk: "lost" },
+    { atMs: backMs, do: "restart", site },
+  ],
+  "has left for good": [{ atMs: 4_000, do: "crash", site }],
+};
+
+/** Only a console can order it, so no scenario says it. */
+function reset({ schedule, coordinator }: World): void {
+  schedule.after(resetMs, () => coordinator.input((mono) => ({ type: "reset", mono })));
+}
+
+const put = (atMs: number, key: string) =>
+  ({ atMs, do: "op", session: key, site: "route", op: { f: "put", key, value: 1 } }) as const;
+
+const replicated = presets.filter(({ name }) => name !== "single");
+
+test.each(replicated)(
+  "$name is empty after a reset and takes writes, whatever befalls its first city",
+  (system) => {
+    for (const [accident, faults] of Object.entries(accidents)) {
+      const plan = planOf({
+        ...{ name: accident, seed: 1, durationMs: 45_000, cluster: { preset: system.name } },
+        sites: cities.slice(0, Math.max(3, system.sites)).map(({ id }) => id),
+        timeline: [put(3_000, "before"), ...faults, put(38_000, "after")],
+      });
+      if (!plan.ok) throw new Error(plan.error.expected);
+      const { report, stops } = runPlan(plan.value, { detail: "outline", checks: [] }, reset);
+      const held = new Set(Object.values(report.final).flatMap(({ keys }) => Object.keys(keys)));
+      expect({ held: [...held], answers: report.ops.map(({ status }) => status), stops }, accident).toEqual({
+        held: ["after"],
+        answers: ["ok", "ok"],
+        stops: [],
+      });
+    }
+  },
+);
