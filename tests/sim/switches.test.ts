@@ -174,3 +174,36 @@ test.each([
   for (const event of run.events) wall.add(event);
   expect(run.report.metrics.lostWrites).toBe(wall.counts().lostWrites);
 });
+
+/** Pune is cut off while the others change system, and both sides write all along. */
+function checksAcross(from: string, to: string) {
+  const sites = ["mumbai", "pune", "delhi"];
+  const plan = planOf({
+    ...{ name: "across", seed: 1, durationMs: 14_000, sites, cluster: { preset: from } },
+    traffic: sites.map((site) => ({
+      session: site,
+      site,
+      everyMs: 300,
+      mix: { put: 1, get: 1 },
+      keys: ["k"],
+    })),
+    timeline: [
+      { atMs: 2000, do: "isolate", site: "pune" },
+      { atMs: 4000, do: "configure", cluster: { preset: to } },
+      { atMs: 10_000, do: "heal" },
+    ],
+  });
+  if (!plan.ok) throw new Error(plan.error.expected);
+  const { checks } = runPlan(plan.value, { detail: "outline" }).report;
+  return Object.fromEntries(checks.map((result) => [result.check, result]));
+}
+
+test("what many writers did is no broken promise of the system after them, and no split brain", () => {
+  const checks = checksAcross("dynamodb-global-tables", "etcd-raft");
+  expect(checks.linearizable?.text).toContain("before the cluster was last told to change");
+  expect(checks["split-brain"]?.verdict).toBe("holds");
+});
+
+test("a single server is not compared with the cities that were its copies", () => {
+  expect(checksAcross("yjs", "single").convergence?.verdict).toBe("no-evidence");
+});

@@ -12,7 +12,7 @@ import { writesOf } from "../writes/write-log";
 import { checkCausal, checkCausalConvergence } from "./causal";
 import { type Finding, holds, noEvidence, unknown, violated } from "./finding";
 import { checkLinearizable } from "./linearizable";
-import { promises } from "./promises";
+import { beforeLastChange, type Promised, promises } from "./promises";
 import { clockErrors, historyOf, withUntold } from "./record";
 import { checkSequential } from "./sequential";
 import { checkGuarantee } from "./sessions";
@@ -33,7 +33,7 @@ const reportBudget = 50_000;
  * promised the property, so that a demonstration can expect it; `holds` where none can exist; `unknown`
  * where the budget ended first; `no-evidence` where nothing was done that could have shown it.
  * `not-promised` replaces any of these only where the property has no meaning for the cluster
- * (`promises.ts`). A violation of what was never promised says so in its sentence.
+ * (`promises.ts`). A violation of what was never promised, or not yet, says so in its sentence.
  */
 export function checksOf(
   run: Checked,
@@ -82,23 +82,24 @@ export function judgementsOf(
     const promised = promises[check](config);
     if (promised === "meaningless") return { result: notPromised(check, config.mode), steps: 0 };
     const finding = finders[check]();
-    return { result: resultOf(check, finding, promised === "yes"), steps: finding.steps };
+    const { verdict, scope, text, steps } = finding;
+    if (verdict !== "violated") return { result: { check, verdict, scope, witness: null, text }, steps };
+    const shown = ops.filter(({ id }) => finding.ops.includes(id));
+    const told = text + reservationOf(promised, shown, events);
+    return { result: { check, verdict, scope, witness: { ops: [...finding.ops] }, text: told }, steps };
   });
 }
 
-function resultOf(
-  check: CheckName,
-  { verdict, scope, ops, text }: Finding,
-  isPromised: boolean,
-): CheckResult {
-  const isViolated = verdict === "violated";
-  return {
-    check,
-    verdict,
-    scope,
-    witness: isViolated ? { ops: [...ops] } : null,
-    text: isViolated && !isPromised ? `${text} (This cluster does not promise it.)` : text,
-  };
+/** What keeps a violation, shown by these operations, from being a broken promise of the cluster as it is now. */
+function reservationOf(
+  promised: Promised,
+  shown: readonly ReportOp[],
+  events: readonly TraceEvent[],
+): string {
+  if (promised !== "yes") return " (This cluster does not promise it.)";
+  return shown.some(beforeLastChange(events))
+    ? " (It began before the cluster was last told to change.)"
+    : "";
 }
 
 function notPromised(check: CheckName, mode: string): CheckResult {

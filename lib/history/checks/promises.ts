@@ -1,6 +1,7 @@
 import type { Cluster } from "../../protocol/cluster";
 import { everySiteWrites, hasNoLog } from "../../protocol/deciders";
-import type { CheckName } from "../../protocol/report";
+import type { CheckName, ReportOp } from "../../protocol/report";
+import type { TraceEvent } from "../../protocol/trace";
 
 /** What a cluster says of a property: it keeps it, it does not, or the property has no meaning for it. */
 export type Promised = "yes" | "no" | "meaningless";
@@ -73,3 +74,15 @@ export const promises: Readonly<Record<CheckName, Row>> = {
   "split-brain": (cluster) => (everySiteWrites(cluster.mode) ? "meaningless" : yesIf(hasOneVoice(cluster))),
   "lost-update": (cluster) => yesIf(!hasNoLog(cluster)),
 };
+
+/**
+ * A cluster promises nothing of what was done under the configuration before it: before the last order to change,
+ * or by a site that still had the data of an earlier generation.
+ */
+export function beforeLastChange(events: readonly TraceEvent[]): (op: ReportOp) => boolean {
+  const order = events.findLast((event) => event.kind === "fault" && event.verb === "configure");
+  if (order === undefined) return () => false;
+  const views = events.filter((event) => event.kind === "view");
+  const fromEpoch = views.find(({ generation }) => generation === views.at(-1)?.generation)?.epoch ?? 0;
+  return ({ callMs, epoch }) => callMs < order.atMs || (epoch ?? fromEpoch) < fromEpoch;
+}

@@ -155,11 +155,11 @@ export function acknowledgements(
   events: readonly TraceEvent[],
   ops: readonly ReportOp[],
 ): readonly Acknowledgement[] {
-  const manyWriters = manyWriterTimes(events);
+  const manyWriters = manyWriterEpochs(events);
   const sentMs = answersOf(events);
   const acceptedMs = acceptancesOf(events);
   return ops.flatMap((op) => {
-    if (op.status !== "ok" || isRead(op.f) || manyWriters(op.callMs)) return [];
+    if (op.status !== "ok" || isRead(op.f) || manyWriters(op.epoch ?? 0)) return [];
     const name = `${op.servedBy} ${op.id}`;
     const atMs =
       sentMs.get(name) ?? (op.site === op.servedBy ? op.retMs : (acceptedMs.get(name) ?? op.callMs));
@@ -222,9 +222,8 @@ function isAnswer(msg: string): boolean {
   return msg.startsWith("reply ") || msg.startsWith("forward-reply ");
 }
 
-function manyWriterTimes(events: readonly TraceEvent[]): (atMs: number) => boolean {
-  const views = events
-    .filter((event) => event.kind === "view")
-    .map(({ atMs, mode }) => ({ atMs, many: everySiteWrites(mode) }));
-  return (atMs) => views.findLast((view) => view.atMs <= atMs)?.many ?? false;
+/** By the epoch, not the time: one of many writers that is cut off from a change of system is still no primary. */
+function manyWriterEpochs(events: readonly TraceEvent[]): (epoch: number) => boolean {
+  const views = events.filter((event) => event.kind === "view");
+  return (epoch) => everySiteWrites(views.findLast((view) => view.epoch <= epoch)?.mode ?? "single");
 }

@@ -220,7 +220,7 @@ function keysSoFar(writes: Writes): (key: string) => FinalKey {
 }
 
 /**
- * Which of the sites at the end should show each key: all that ever were members, unless the cluster keeps every key
+ * Which of the sites at the end should show each key: its members, unless the cluster keeps every key
  * at some of them only. Beside a single server the other cities are only its customers.
  */
 export function sitesShowing({
@@ -228,12 +228,11 @@ export function sitesShowing({
   events,
   config,
 }: Pick<RunEvidence, "sites" | "events" | "config">): (key: string) => readonly SiteAtEnd[] {
-  const views = events.filter((event) => event.kind === "view");
-  const view = views.at(-1);
+  const view = events.findLast((event) => event.kind === "view");
   if (view === undefined) return () => sites;
   if (config.mode !== "quorum") {
-    const ever = sites.filter(({ site }) => views.some(({ members }) => members.some((id) => id === site)));
-    return () => ever;
+    const members = sites.filter(({ site }) => view.members.some((id) => id === site));
+    return () => members;
   }
   const owners = placementOf({ members: view.members, cluster: config, phase: "serving" });
   return (key) => {
