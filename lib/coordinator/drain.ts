@@ -42,7 +42,7 @@ export function isSettled(pod: PodState, { plan, viewNumber }: Change): boolean 
   const concerned =
     plan.kind === "switchover"
       ? viewMembers(pod).filter(({ site }) => site === plan.to || site === pod.view.primary)
-      : viewMembers(pod).filter(({ status }) => status === "alive");
+      : viewMembers(pod).filter(isAwaited);
   if (!concerned.every((member) => hasObeyed(member, viewNumber))) return false;
   if (plan.kind === "reset" || keepsAuthority(pod, plan)) return true;
   if (hasNoLog(pod.view.cluster)) {
@@ -52,6 +52,11 @@ export function isSettled(pod: PodState, { plan, viewNumber }: Change): boolean 
   if (primary !== null && !hasAnsweredAll(pod, primary)) return false;
   const [first] = primary === null ? concerned : [primary];
   return concerned.every((member) => first === undefined || compareLogs(member, first) === 0);
+}
+
+/** A heartbeat that is overdue is no reason to go on without a site: a busy page is enough for that. */
+function isAwaited({ status, connected }: Member): boolean {
+  return status === "alive" || (status === "suspect" && connected);
 }
 
 /**

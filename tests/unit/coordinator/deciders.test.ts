@@ -84,6 +84,20 @@ test.each(["etcd-raft", "redis-sentinel"])("[C63] %s is emptied although its pri
   expect(pod.view()).toMatchObject({ phase: "serving", generation: 1, epoch: 6, primary: null, seed: null });
 });
 
+test("[C61] [C101] a primary that is late when a change is ordered has the whole drain to pause", () => {
+  const pod = runningPod({ preset: "etcd-raft" });
+  claim(pod, "pune", 5);
+  pod.life("pune").frozen = true;
+  pod.run(1800);
+  expect(statusOf(pod, "pune")).toBe("suspect");
+  change(pod, { preset: "yjs" });
+  pod.run(500);
+  expect(pod.view().phase).toBe("draining");
+  pod.life("pune").frozen = false;
+  pod.run(1000);
+  expect(pod.view()).toMatchObject({ phase: "serving", generation: 1, cluster: { mode: "active-active" } });
+});
+
 test("[C83] a healthy primary whose store lost its majority is not renewed, and nobody takes over", () => {
   const pod = runningPod({ store: { members: ["mumbai", "pune", "delhi"].map(city), failsafe: false } });
   pod.run(1000);
