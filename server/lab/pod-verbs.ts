@@ -67,7 +67,7 @@ export async function runForPod(lab: Within, pod: Pod, verb: PodVerb): Promise<V
       return ok({ unreached: [] });
     }
     case "reset":
-      return reset(pod);
+      return reset(lab, pod);
     case "kick":
       return kick(lab, pod, verb.site);
     case "repair":
@@ -146,6 +146,18 @@ async function repair(lab: Within, pod: Pod): Promise<VerbAnswer> {
   const { faults } = podOf(lab.log.state(), pod.id);
   for (const { do: verb, ...fields } of repairsOf({ faults, isWhole: false, down: [] }))
     recordOrder(pod.trace, verb, fields);
+  return endFaults(lab, pod);
+}
+
+async function reset(lab: Within, pod: Pod): Promise<VerbAnswer> {
+  const refused = await pod.coordinator.reset();
+  if (refused !== null) return refuse(refused);
+  recordOrder(pod.trace, "reset", {});
+  return endFaults(lab, pod);
+}
+
+/** Clears what was injected, and starts the sites that have crashed in a tab which is still there. */
+async function endFaults(lab: Within, pod: Pod): Promise<VerbAnswer> {
   const unreached = await pod.faults.clear();
   const isDown = ({ sockets }: SeatConnection) =>
     sockets.control !== undefined && sockets.coordination === undefined;
@@ -156,13 +168,6 @@ async function repair(lab: Within, pod: Pod): Promise<VerbAnswer> {
       ...new Set([...unreached, ...started.flatMap((each) => (each.ok ? each.value.unreached : []))]),
     ],
   });
-}
-
-async function reset(pod: Pod): Promise<VerbAnswer> {
-  const refused = await pod.coordinator.reset();
-  if (refused !== null) return refuse(refused);
-  recordOrder(pod.trace, "reset", {});
-  return ok({ unreached: await pod.faults.clear() });
 }
 
 /** How a seat took an order: there was no tab, it never answered, it would not, or it did. */

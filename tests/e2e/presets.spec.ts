@@ -264,6 +264,16 @@ test("what a city saved while the others changed system without it is counted as
   await expect(scene.console.locator("body")).not.toContainText("contradicts");
 });
 
+test("a city that had crashed is emptied with the others, and runs again", async ({ context }) => {
+  const scene = await begin(context, "postgres-async", 2);
+  const crashed = await primaryOf(scene.tabs);
+  await command(server, scene.lab, { do: "crash", site: crashed.site });
+  await command(server, scene.lab, { do: "reset" });
+  await until(crashed, "is empty", ({ keys }) => !("kept" in keys));
+  await putUntilOk(await agreedPrimary(scene.tabs), "fresh", 1);
+  await until(crashed, "takes part again", ({ keys }) => keys.fresh === 1);
+});
+
 test("a read that finds nothing after every city was emptied violates nothing", async ({ context }) => {
   const scene = await begin(context, "etcd-raft", 1);
   const [tab] = scene.tabs;
