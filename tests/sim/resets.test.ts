@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { cities } from "../../lib/scenario/cities";
 import { planOf } from "../../lib/scenario/plan";
 import { presets } from "../../lib/scenario/presets/all";
+import type { Preset } from "../../lib/scenario/presets/preset";
 import { runPlan } from "../../lib/sim/run";
 import type { World } from "../../lib/sim/world";
 
@@ -30,19 +31,24 @@ function reset({ schedule, coordinator }: World): void {
 const put = (atMs: number, key: string) =>
   ({ atMs, do: "op", session: key, site: "route", op: { f: "put", key, value: 1 } }) as const;
 
+function resetRun({ name, sites }: Preset, timeline: readonly object[], durationMs: number) {
+  const ids = cities.slice(0, Math.max(3, sites)).map(({ id }) => id);
+  const plan = planOf({ name, seed: 1, durationMs, sites: ids, cluster: { preset: name }, timeline });
+  if (!plan.ok) throw new Error(plan.error.expected);
+  return runPlan(plan.value, { detail: "outline", checks: [] }, reset);
+}
+
 const replicated = presets.filter(({ name }) => name !== "single");
 
 test.each(replicated)(
   "$name is empty after a reset and takes writes, whatever befalls its first city",
   (system) => {
     for (const [accident, faults] of Object.entries(accidents)) {
-      const plan = planOf({
-        ...{ name: accident, seed: 1, durationMs: 45_000, cluster: { preset: system.name } },
-        sites: cities.slice(0, Math.max(3, system.sites)).map(({ id }) => id),
-        timeline: [put(3_000, "before"), ...faults, put(38_000, "after")],
-      });
-      if (!plan.ok) throw new Error(plan.error.expected);
-      const { report, stops } = runPlan(plan.value, { detail: "outline", checks: [] }, reset);
+      const { report, stops } = resetRun(
+        system,
+        [put(3_000, "before"), ...faults, put(38_000, "after")],
+        45_000,
+      );
       const held = new Set(Object.values(report.final).flatMap(({ keys }) => Object.keys(keys)));
       expect({ held: [...held], answers: report.ops.map(({ status }) => status), stops }, accident).toEqual({
         held: ["after"],
@@ -50,5 +56,23 @@ test.each(replicated)(
         stops: [],
       });
     }
+  },
+);
+
+test.each(replicated.filter(({ cluster }) => cluster.failover === "votes"))(
+  "$name begins with one primary where a reset starts its first city again",
+  (system) => {
+    const faults = [
+      { atMs: 4_000, do: "crash", site },
+      // A tab hears the server at once, and needs a while for its links.
+      { atMs: resetMs, do: "partition", groups: [[site]] },
+      { atMs: resetMs + 100, do: "restart", site },
+      { atMs: resetMs + 1_500, do: "heal" },
+    ];
+    const { events, report } = resetRun(system, faults, 25_000);
+    const begun = events.find((event) => event.kind === "view" && event.generation === 1);
+    const fromEpoch = begun?.kind === "view" ? begun.epoch : Number.NaN;
+    const reigns = report.roles.filter(({ epoch, role }) => epoch >= fromEpoch && role === "primary");
+    expect(new Set(reigns.map((reign) => reign.site)).size).toBe(1);
   },
 );

@@ -198,7 +198,8 @@ function onDownAnswer(
 }
 
 /** Before anything was decided the primary is the one that was configured, as in a Sentinel's own file. */
-function initialConfiguration({ shell: { site } }: Monitor, before: View | null): void {
+function initialConfiguration(monitor: Monitor, before: View | null): void {
+  const { site } = monitor.shell;
   const { view, leadership } = site;
   const isNew = before !== null && view !== null && isFirstWord(view, before);
   if (view === null || (site.configuration !== null && !isNew)) return;
@@ -208,6 +209,9 @@ function initialConfiguration({ shell: { site } }: Monitor, before: View | null)
   else if (view.primary !== null) {
     site.configuration = { epoch: view.epoch, primary: view.primary, reason: view.reason };
   } else site.configuration = { epoch: 0, primary: founder, reason };
+  beginWatching(monitor);
+  // A reset starts a founder that had crashed: found down at once, it would reign beside its successor.
+  if (founder !== null) monitor.watch.forget(founder);
 }
 
 function onConfiguration(
@@ -249,13 +253,17 @@ function configure(monitor: Monitor, next: Leadership): void {
   if (next.epoch < site.generationSince) return;
   if (configuration !== null && !outranks(next, configuration, site.view?.members ?? [])) return;
   site.configuration = next;
+  beginWatching(monitor);
+  persistMeta(site);
+}
+
+/** Another primary is configured: nothing is to be done about it, and nothing has been tried yet. */
+function beginWatching(monitor: Monitor): void {
   monitor.answers.clear();
   monitor.restartedMono = null;
   monitor.isAgreed = false;
-  // Nothing is to be done about this primary, and nothing has been tried yet.
   monitor.attempt = null;
   monitor.triedMono = Number.NEGATIVE_INFINITY;
-  persistMeta(site);
 }
 
 /**

@@ -28,6 +28,8 @@ export type Watched = {
 export type Watch = {
   readonly of: (site: SiteId) => Watched;
   readonly all: () => readonly Watched[];
+  /** Its silence is counted from now. */
+  readonly forget: (site: SiteId) => void;
   readonly ping: () => void;
   readonly onPong: (from: SiteId, account: Account) => void;
   /** Judges every silence anew. */
@@ -73,6 +75,7 @@ export function createWatch(shell: Shell, doubt: SelfDoubt): Watch {
     of,
     silentMs,
     all: () => peersOf(site).map(of),
+    forget: (name) => void table.delete(name),
     ping() {
       for (const peer of peersOf(site)) send(site, peer, { type: "ping" }, "replication");
     },
