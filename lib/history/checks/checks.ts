@@ -1,5 +1,6 @@
 import { canonicalJson } from "../../kernel/json";
 import { type CheckName, type CheckResult, checkNames, type ReportOp } from "../../protocol/report";
+import type { TraceEvent } from "../../protocol/trace";
 import type { RunEvidence, SiteAtEnd } from "../evidence";
 import { operationsOf } from "../operations";
 import { type Acknowledgement, acknowledgements, splitBrainOf } from "../outages/cuts";
