@@ -25,12 +25,13 @@ type Crack = { readonly hole: string; readonly cliff: string };
 
 const coordinator = "coordinator";
 const clients = "edge";
+export const isOutsider = (node: string) => node === coordinator || node === clients;
 /** Two sides lie further apart than two cities of one: the crack needs the room. */
 const apart = 1.75;
 
 /** `sites` in pod order; `nearClients` is the city whose side lies next to the clients. */
 export function layoutOf(
-  piece: Pick<SpaceTimePiece, "fromMs" | "toMs" | "parted">,
+  piece: Pick<SpaceTimePiece, "fromMs" | "toMs" | "parted" | "speakers">,
   sites: readonly string[],
   nearClients: string | null,
   { width, height, left }: { readonly width: number; readonly height: number; readonly left: number },
@@ -41,7 +42,10 @@ export function layoutOf(
   const steps = groups.flatMap((group, i) =>
     group.map((node, j) => ({ node, gap: j === 0 && i > 0 ? apart : 1 })),
   );
-  const lines = [{ node: coordinator, gap: 0.6 }, ...steps, { node: clients, gap: 1 }];
+  const outside = (node: string) => (piece.speakers.includes(node) ? [{ node, gap: 1 }] : []);
+  const lines = [...outside(coordinator), ...steps, ...outside(clients)].map((line, i) =>
+    i === 0 ? { ...line, gap: 0.6 } : line,
+  );
   const unit = (height - 30) / (lines.reduce((sum, { gap }) => sum + gap, 0) + 0.5);
   let y = 0;
   const rows = lines.map(({ node, gap }) => {
@@ -50,7 +54,7 @@ export function layoutOf(
   });
   const places = new Map(rows.map((row) => [row.node, row.y]));
   const frame = { left, right, unit, x };
-  const own = rows.slice(1, -1);
+  const own = rows.filter(({ node }) => !isOutsider(node));
   return {
     ...{
       left,

@@ -6,7 +6,7 @@ import { clockTime } from "../_kit/format";
 import { useSize } from "../_kit/use-size";
 import type { NameOf } from "../_site/names";
 import { SiteMark } from "../_site/site-mark";
-import { type DiagramLayout, layoutOf, pathOf } from "./layout";
+import { type DiagramLayout, isOutsider, layoutOf, pathOf } from "./layout";
 import { nounOf } from "./stops";
 
 const tints = ["fill-ice", "fill-sand", "fill-heath"] as const;
@@ -176,7 +176,7 @@ const looks: Readonly<Record<string, string>> = {
 
 function Lines({ piece, layout, isLedByAll }: Drawn & { readonly isLedByAll: boolean }) {
   const { x, y, left, right, rows } = layout;
-  const outer = rows.filter((_, i) => i === 0 || i === rows.length - 1);
+  const outer = rows.filter(({ node }) => isOutsider(node));
   return (
     <>
       {outer.map((row) => (

@@ -19,6 +19,8 @@ export type WeighedStroke = Pick<Stroke, "from" | "to" | "msg" | "sentMs" | "isD
 export type SpaceTimePiece = {
   readonly fromMs: number;
   readonly toMs: number;
+  /** Who sends, is sent to or asks anywhere in the run: a live trace has no messages of the coordinator. */
+  readonly speakers: readonly string[];
   readonly stretches: readonly Stretch[];
   readonly parted: readonly Parted[];
   readonly strokes: readonly WeighedStroke[];
@@ -55,6 +57,7 @@ export function createSpaceTime(cities: readonly City[]): SpaceTime {
   const strokes = createStrokes();
   const lives = createLives();
   const background = createBackground(cities);
+  const speakers = new Set<string>();
   const parts = [strokes, lives, background];
   const isIn = (asked: PieceAsked) => (time: { readonly fromMs: number; readonly toMs: number }) =>
     time.fromMs < asked.toMs && time.toMs > asked.fromMs;
@@ -62,6 +65,8 @@ export function createSpaceTime(cities: readonly City[]): SpaceTime {
   return {
     add(event) {
       for (const part of parts) part.add(event);
+      if (event.kind === "invoke") speakers.add(event.site);
+      else if ("msg" in event) speakers.add(event.from).add(event.to);
     },
     life: lives.of,
     piece(asked) {
@@ -77,6 +82,7 @@ export function createSpaceTime(cities: readonly City[]): SpaceTime {
       const shown = mostTelling(telling, strokesMost);
       return {
         ...{ fromMs: asked.fromMs, toMs: asked.toMs, lives: about, strokes: shown },
+        speakers: [...speakers],
         stretches: background.stretches().filter(isIn(asked)),
         parted: background.parted().filter(isIn(asked)),
         leftOut: weighed.length - shown.length,

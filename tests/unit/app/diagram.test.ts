@@ -17,7 +17,8 @@ const cut = {
 };
 
 test("a cut puts the cities of a side together, the loser's next to the clients, and a crack between", () => {
-  const layout = layoutOf({ fromMs: 0, toMs: 4000, parted: [cut] }, [lagos, mumbai, tokyo], mumbai, sheet);
+  const piece = { fromMs: 0, toMs: 4000, parted: [cut], speakers: ["edge", "coordinator"] };
+  const layout = layoutOf(piece, [lagos, mumbai, tokyo], mumbai, sheet);
   expect(layout.rows.map(({ node }) => node)).toEqual(["coordinator", "lagos", "tokyo", "mumbai", "edge"]);
   expect(layout.grounds.map(({ name }) => name)).toEqual(["The rest", "Mumbai"]);
   expect(layout.grounds.every(({ x }) => x === layout.x(1000))).toBe(true);
@@ -27,8 +28,17 @@ test("a cut puts the cities of a side together, the loser's next to the clients,
   expect(Math.max(...ys)).toBeLessThan(sheet.height - 30);
 });
 
+test("coordinator and clients have no line in a run in which they say nothing; every city has its ground", () => {
+  const piece = { fromMs: 0, toMs: 4000, parted: [cut], speakers: [lagos] };
+  const { rows, grounds } = layoutOf(piece, [lagos, mumbai, tokyo], mumbai, sheet);
+  expect(rows.map(({ node }) => node)).toEqual(["lagos", "tokyo", "mumbai"]);
+  expect(rows.every(({ y }) => grounds.some((ground) => y > ground.y && y < ground.y + ground.height))).toBe(
+    true,
+  );
+});
+
 test("a message runs from line to line; a dropped one ends on its way, one under way is not drawn", () => {
-  const layout = layoutOf({ fromMs: 0, toMs: 900, parted: [] }, [lagos, tokyo], null, sheet);
+  const layout = layoutOf({ fromMs: 0, toMs: 900, parted: [], speakers: [] }, [lagos, tokyo], null, sheet);
   const sent: WeighedStroke = {
     ...{ from: "lagos", to: "tokyo", msg: "append", sentMs: 0, weight: "other" },
     ...{ arrival: { atMs: 900 }, isDropped: false },
