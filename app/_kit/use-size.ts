@@ -26,15 +26,15 @@ export function useSize(element: RefObject<Element | null>): Size | null {
 
 const wide = "(width >= 64rem)";
 
+function watchWide(changed: () => void): () => void {
+  const query = matchMedia(wide);
+  query.addEventListener("change", changed);
+  return () => query.removeEventListener("change", changed);
+}
+
+const isWide = (): boolean => matchMedia(wide).matches;
+
 /** True on a laptop or a wall, where the map has words over it; a phone shows them one below the other. */
 export function useWide(): boolean {
-  return useSyncExternalStore(
-    (changed) => {
-      const query = matchMedia(wide);
-      query.addEventListener("change", changed);
-      return () => query.removeEventListener("change", changed);
-    },
-    () => matchMedia(wide).matches,
-    () => true,
-  );
+  return useSyncExternalStore(watchWide, isWide, () => true);
 }

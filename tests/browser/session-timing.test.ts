@@ -1,5 +1,4 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { createFrameStore } from "../../lib/session/disk/frame-store";
 import { createWorkerTiming } from "../../lib/session/server/seat-connection";
 
 const now = () => performance.now();
@@ -94,35 +93,4 @@ test("a timer that fails takes no other with it", async () => {
   await after(timing, 5);
   await failed;
   timing.close();
-});
-
-test("a store gives the same object until something changed, and at most one new one a frame", async () => {
-  let built = 0;
-  const store = createFrameStore(() => ({ built: ++built }));
-  const first = store.get();
-  expect(store.get()).toBe(first);
-  let told = 0;
-  store.subscribe(() => {
-    told += 1;
-  });
-  for (let n = 0; n < 100; n += 1) store.touch();
-  expect(store.get()).toBe(first);
-  await expect.poll(() => told).toBe(1);
-  expect(store.get()).toEqual({ built: 2 });
-  store.close();
-  store.touch();
-  await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
-  expect(built).toBe(2);
-});
-
-test("under a flood of changes a store builds a value every 50 ms at most", async () => {
-  const builtAt: number[] = [];
-  const store = createFrameStore(() => builtAt.push(performance.now()));
-  while (builtAt.length < 5) {
-    store.touch();
-    await new Promise((resolve) => requestAnimationFrame(resolve));
-  }
-  store.close();
-  const gaps = builtAt.slice(2).map((at, i) => at - (builtAt[i + 1] ?? 0));
-  for (const gap of gaps) expect(gap).toBeGreaterThanOrEqual(49);
 });

@@ -2,12 +2,13 @@ import { seatIdSchema } from "../../protocol/ids";
 import type { ApiError, ClaimReply } from "../../protocol/lab/wire";
 import { unserved } from "../../protocol/operation";
 import { claimSeat, isPassing } from "../disk/claim";
-import { createFrameStore } from "../disk/frame-store";
 import { eraseEndedLabs, eraseLab, eraseSeat } from "../disk/housekeeping";
 import { createVault } from "../disk/vault";
+import { createPacedStore } from "../paced-store";
 import type { OverReason } from "../server/connection";
 import type { Seat, SeatOptions, SeatView } from "../view-model";
 import { createSeatAtWork, type SeatAtWork } from "./at-work";
+import { isNews } from "./view";
 
 /** A claim that could not be made is tried again after this. */
 const retryMs = 1_000;
@@ -29,7 +30,7 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
   const vault = createVault();
   let life: Life = joining;
   let closed = false;
-  const store = createFrameStore<SeatView>(viewOf);
+  const store = createPacedStore<SeatView>(viewOf, isNews);
 
   function viewOf(): SeatView {
     if (life.phase !== "at-work") return life;

@@ -5,7 +5,7 @@ import type { SiteId } from "../../protocol/ids";
 import type { LabPicture, PodPicture } from "../../protocol/lab/picture";
 import type { SeatWord } from "../../protocol/lab/seat";
 import type { ClaimReply } from "../../protocol/lab/wire";
-import type { CustomerSeat, RunningSeat, SeatAct, SharedPageView, SiteSeat } from "../view-model";
+import type { CustomerSeat, RunningSeat, SeatAct, SeatView, SharedPageView, SiteSeat } from "../view-model";
 import type { SeatInPlace } from "./in-place";
 import type { SeatNews } from "./news";
 import type { TabSite } from "./tab-site";
@@ -107,4 +107,35 @@ function actOf(
     ...{ id, step, task: taskAt(act.task, city), isForming, question, answer, tried: tried ?? null },
     side: side === null ? null : { name: side.name, cities: side.cities },
   };
+}
+
+/** How the members of a view are compared, by name and at any depth; all others member by member. */
+const compared: ReadonlyMap<string, "never" | "by identity"> = new Map([
+  // Gauges, which move with every heartbeat.
+  ...["clock", "nowMs", "rttMs", "silentMs", "leaseUntilMono"].map((name) => [name, "never"] as const),
+  // Worked out when they are read. They change with `seen`.
+  ...["merges", "receipts", "versions"].map((name) => [name, "never"] as const),
+  // Large, and replaced whenever they change.
+  ...["keys", "ops", "story"].map((name) => [name, "by identity"] as const),
+]);
+
+/** False where only gauges have moved: a site handles ten heartbeats a second and more while nothing happens. */
+export function isNews(shown: SeatView, built: SeatView): boolean {
+  return differ(shown, built);
+}
+
+function differ(a: unknown, b: unknown): boolean {
+  if (Object.is(a, b)) return false;
+  if (!hasMembers(a) || !hasMembers(b)) return true;
+  const names = Object.keys(b);
+  if (names.length !== Object.keys(a).length) return true;
+  return names.some((name) => {
+    const how = compared.get(name);
+    if (how === "never") return false;
+    return how === "by identity" ? a[name] !== b[name] : differ(a[name], b[name]);
+  });
+}
+
+function hasMembers(value: unknown): value is Readonly<Record<string, unknown>> {
+  return typeof value === "object" && value !== null;
 }

@@ -13,7 +13,7 @@ import {
 import { outcomeSchema } from "../../protocol/operation";
 import { type TraceEvent, traceEventSchema } from "../../protocol/trace";
 import { apiErrorSchema, isPassing } from "../disk/claim";
-import { createFrameStore } from "../disk/frame-store";
+import { createPacedStore } from "../paced-store";
 import type { LabClient, LabView } from "../view-model";
 import { checked, openManager, openPlane, refusalOf } from "./plane";
 import { followUpgrade } from "./upgrade";
@@ -43,7 +43,7 @@ const away: ApiError = { code: "UNAVAILABLE", message: "The lab server is away; 
 export function createLabClient(options: { readonly code: string; readonly key?: string }): LabClient {
   let view: LabView = { phase: "connecting" };
   let timeline: Readonly<Record<string, readonly TraceEvent[]>> = {};
-  const store = createFrameStore<LabView>(() => view);
+  const store = createPacedStore<LabView>(() => view);
   const follow = createFollower();
   const auth = authOf(options);
   const control = openPlane<LabServerEvents, LabClientEvents>(

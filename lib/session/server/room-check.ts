@@ -14,7 +14,7 @@ import {
   roomSignalFromSchema,
 } from "../../protocol/lab/room-check";
 import type { Signal } from "../../protocol/lab/wire";
-import { createFrameStore } from "../disk/frame-store";
+import { createPacedStore } from "../paced-store";
 import { createPeerMaker } from "../seat/ice-servers";
 import type { Store } from "../view-model";
 import { checked, openManager } from "./plane";
@@ -44,7 +44,7 @@ export function createRoomCheck(kind: DeviceFound["kind"]): RoomCheck {
   const clock = createClockGap(socket);
   // Before the store, which looks at it at once.
   let view: RoomCheckView = { phase: "connecting" };
-  const store = createFrameStore<RoomCheckView>(() => view);
+  const store = createPacedStore<RoomCheckView>(() => view);
 
   function become(next: RoomCheckView): void {
     view = next;

@@ -1,5 +1,6 @@
 import type { Page } from "playwright";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import type { SiteSeat } from "../../../lib/session/view-model";
 import { createSeatRig, put, type Rig, ready, stateOf, viewOf } from "./seat-rig";
 
 let rig: Rig;
@@ -288,3 +289,31 @@ test("a disk that a student throws away counts for nothing: nobody waits for wha
   await second.evaluate(() => window.seat.restart());
   await expect.poll(async () => (await stateOf(second)).keys.x).toBe("A");
 });
+
+/** How often the page is told to draw while its pod's clock goes on by two seconds. */
+function drawsInTwoSeconds(page: Page): Promise<number> {
+  return page.evaluate(() => {
+    const { store } = window.seat;
+    const nowMs = () => (store.get() as SiteSeat).podPicture?.nowMs ?? 0;
+    const untilMs = nowMs() + 2_000;
+    let draws = 0;
+    return new Promise<number>((resolve) => {
+      const stop = store.subscribe(() => {
+        draws += 1;
+        if (nowMs() < untilMs) return;
+        stop();
+        resolve(draws);
+      });
+    });
+  });
+}
+
+test.each(["redis-sentinel", "cassandra-one", "yjs"])(
+  "%s: heartbeats alone draw a page about once a second",
+  async (preset) => {
+    const { first, second } = await openThree(preset);
+    await expect.poll(async () => (await put(first, "x", "A")).status).toBe("ok");
+    // What the write left to tell may fall into the first look.
+    await expect.poll(() => drawsInTwoSeconds(second), { timeout: 20_000 }).toBeLessThanOrEqual(4);
+  },
+);
