@@ -44,6 +44,8 @@ export function builtPages(
     const notFound = () => send(pages.get("/404") ?? "", 404);
     if (page !== null) return send(page, 200);
     if (!isRead || path.endsWith(".html")) return notFound();
+    // sirv lists its files once and does not listen for one that is gone: a build beside a running server.
+    response.once("pipe", (file) => file.once("error", () => response.destroy()));
     files(request, response, () => void (isScriptOfPage(path) ? sendReload(response) : notFound()));
   };
 }

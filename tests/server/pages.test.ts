@@ -24,6 +24,7 @@ const files: Readonly<Record<string, string | Buffer>> = {
   "404.html": "Nothing is here",
   "news/a.html": "See https://this-lab.invalid/news/a.png",
   "lab/OOOOOO.html": '<html lang="en"><title>Lab OOOOOO</title>',
+  "_next/static/gone.js": script,
   "_next/static/a1b2.js": script,
   "_next/static/a1b2.js.gz": gzipSync(script),
 };
@@ -86,4 +87,10 @@ test("what the pages are built of arrives small, and is kept for ever", async ()
   expect(file.headers.get("content-encoding")).toBe("gzip");
   expect(Number(file.headers.get("content-length"))).toBeLessThan(script.length / 10);
   expect(file.headers.get("cache-control")).toContain("immutable");
+});
+
+test("a script that a new build has removed fails at once, and the server goes on", async () => {
+  rmSync(join(folder, "_next/static/gone.js"));
+  await expect(fetch(`${server.origin}/_next/static/gone.js`)).rejects.toThrow("fetch failed");
+  expect(await (await fetch(`${server.origin}/_next/static/a1b2.js`)).text()).toBe(script);
 });
