@@ -186,7 +186,7 @@ export type EngineSnapshot = {
   readonly reigns: readonly Reign[];
   /** Known distance to the primary's end of log, in entries; null where nothing is known or it means nothing. */
   readonly lagOps: number | null;
-  /** Milliseconds of lease left (primary of a leased mode), else null. */
+  /** When the lease ends, on the site's monotonic clock (primary of a leased mode), else null. */
   readonly leaseUntilMono: number | null;
   readonly syncSet: readonly SiteId[];
   readonly keys: Readonly<Record<string, KeyState>>;
