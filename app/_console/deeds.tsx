@@ -3,7 +3,7 @@ import { Clock, type LucideIcon, Pause, Power, Unplug, X } from "lucide-react";
 import { type ReactNode, useEffect, useState } from "react";
 import { partsOf } from "@/lib/faults/sides";
 import { isSevered, type LinkCondition, linkCondition, siteCondition } from "@/lib/protocol/faults";
-import type { SiteId } from "@/lib/protocol/ids";
+import { outsiders, type SiteId } from "@/lib/protocol/ids";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { PodPicture, SitePicture } from "@/lib/protocol/lab/picture";
 import type { RunCommands } from "./commands";
@@ -65,7 +65,7 @@ function mended({ faults, sites }: PodPicture, from: SiteId): readonly Command[]
     faults,
     sites.map(({ id }) => id).filter((id) => id !== from),
   );
-  return [...largest, "coordinator" as const, "edge" as const]
+  return [...largest, ...outsiders]
     .filter((to) => isSevered(faults, from, to) || isSevered(faults, to, from))
     .map((to) => ({ do: "mend", from, to }));
 }

@@ -1,5 +1,6 @@
 "use client";
 import { useState } from "react";
+import { outsiders } from "@/lib/protocol/ids";
 import type { PodPicture } from "@/lib/protocol/lab/picture";
 import type { RunCommands } from "../_console/commands";
 import { Button } from "../_kit/button";
@@ -19,7 +20,7 @@ const conditions = [
 
 /** Everything that can be done to one link. */
 export function LinkForm({ pod, run, nameOf }: PodFormProps) {
-  const nodes = [...pod.sites.map((site) => site.id as string), "coordinator", "edge"];
+  const nodes = [...pod.sites.map((site) => site.id as string), ...outsiders];
   const [ends, setEnds] = useState<{ from?: string; to?: string }>({});
   const [direction, setDirection] = useState<"both" | "one">("both");
   const from = ends.from ?? nodes[0] ?? "";
@@ -129,7 +130,7 @@ export function PartitionForm({ pod, run, nameOf }: PodFormProps) {
   const groups = sides
     .map(({ value }) => [
       ...sites.filter((site) => sideOf(site) === value),
-      ...(["coordinator", "edge"] as const).filter((node) => outside[node] === value),
+      ...outsiders.filter((node) => outside[node] === value),
     ])
     .filter((group) => group.length > 0);
 

@@ -1,5 +1,6 @@
 import type { Parted } from "@/lib/history/space-time/lives";
 import type { SpaceTimePiece, WeighedStroke } from "@/lib/history/space-time/space-time";
+import { isOutsider } from "@/lib/protocol/ids";
 
 /** Where time and the lines of a diagram lie on a sheet, in CSS pixels. */
 export type DiagramLayout = {
@@ -23,9 +24,6 @@ type Ground = {
 type Named = { readonly name: string; readonly side: number };
 type Crack = { readonly hole: string; readonly cliff: string };
 
-const coordinator = "coordinator";
-const clients = "edge";
-export const isOutsider = (node: string) => node === coordinator || node === clients;
 /** Two sides lie further apart than two cities of one: the crack needs the room. */
 const apart = 1.75;
 
@@ -43,7 +41,7 @@ export function layoutOf(
     group.map((node, j) => ({ node, gap: j === 0 && i > 0 ? apart : 1 })),
   );
   const outside = (node: string) => (piece.speakers.includes(node) ? [{ node, gap: 1 }] : []);
-  const lines = [...outside(coordinator), ...steps, ...outside(clients)].map((line, i) =>
+  const lines = [...outside("coordinator"), ...steps, ...outside("edge")].map((line, i) =>
     i === 0 ? { ...line, gap: 0.6 } : line,
   );
   const unit = (height - 30) / (lines.reduce((sum, { gap }) => sum + gap, 0) + 0.5);

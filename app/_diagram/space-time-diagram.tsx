@@ -2,11 +2,12 @@
 import { useId, useRef } from "react";
 import type { Life, TimePoint } from "@/lib/history/space-time/lives";
 import type { SpaceTimePiece, Weight } from "@/lib/history/space-time/space-time";
+import { isOutsider } from "@/lib/protocol/ids";
 import { clockTime } from "../_kit/format";
 import { useSize } from "../_kit/use-size";
 import type { NameOf } from "../_site/names";
 import { SiteMark } from "../_site/site-mark";
-import { type DiagramLayout, isOutsider, layoutOf, pathOf } from "./layout";
+import { type DiagramLayout, layoutOf, pathOf } from "./layout";
 import { nounOf } from "./stops";
 
 const tints = ["fill-ice", "fill-sand", "fill-heath"] as const;

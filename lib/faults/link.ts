@@ -1,6 +1,6 @@
 import { everySiteWrites } from "../protocol/deciders";
 import { type FaultState, isHealthyLink, linkCondition } from "../protocol/faults";
-import type { NodeId } from "../protocol/ids";
+import { type NodeId, outsiders } from "../protocol/ids";
 import { type Direction, directions, type Fault, type Network, withLinks } from "./fault";
 import { afterCut, afterMend } from "./sides";
 
@@ -40,7 +40,7 @@ export const heal: Fault<"heal"> = {
 };
 
 function untouched({ sites, baseline }: Network): FaultState["links"] {
-  const nodes: NodeId[] = [...sites, "coordinator", "edge"];
+  const nodes: NodeId[] = [...sites, ...outsiders];
   return nodes.flatMap((from) =>
     nodes.flatMap((to) => {
       const condition = baseline(from, to);

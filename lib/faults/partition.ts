@@ -1,5 +1,5 @@
 import { linkCondition } from "../protocol/faults";
-import type { NodeId, SiteId } from "../protocol/ids";
+import { type NodeId, outsiders, type SiteId } from "../protocol/ids";
 import { type Direction, type Fault, withLinks } from "./fault";
 import { withCut } from "./link";
 import { afterPartition } from "./sides";
@@ -56,7 +56,7 @@ function crossing(groups: readonly (readonly NodeId[])[], sites: readonly SiteId
 }
 
 function around(site: SiteId, sites: readonly SiteId[]): Direction[] {
-  const others: NodeId[] = [...sites.filter((other) => other !== site), "coordinator", "edge"];
+  const others: NodeId[] = [...sites.filter((other) => other !== site), ...outsiders];
   return others.flatMap((other): Direction[] => [
     [site, other],
     [other, site],

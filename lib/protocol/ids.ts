@@ -7,8 +7,11 @@ export type Brand<T, Name extends string> = T & { readonly [brand]: Name };
 
 /** Id of a data centre within its pod: a city's slug such as `mumbai`. */
 export type SiteId = Brand<string, "SiteId">;
-/** A node of the topology: a site, or one of the two outsiders that faults can name. */
-export type NodeId = SiteId | "coordinator" | "edge";
+/** The two nodes that are no sites, and that faults can name all the same. `edge` is where the world's clients are. */
+export const outsiders = ["coordinator", "edge"] as const;
+export type Outsider = (typeof outsiders)[number];
+/** A node of the topology. */
+export type NodeId = SiteId | Outsider;
 /** Six characters that a student types to join. */
 export type LabCode = Brand<string, "LabCode">;
 /** `pod-1`, `pod-2`, …: one cluster of a lab. */
@@ -20,6 +23,10 @@ export type SessionId = Brand<string, "SessionId">;
 /** `session:n`: names an operation, and the version it writes, everywhere and for ever. */
 export type OpId = Brand<string, "OpId">;
 
+export function isOutsider(node: string): node is Outsider {
+  return node === "coordinator" || node === "edge";
+}
+
 /** Letters and digits that cannot be mistaken for one another on a projector. */
 export const codeAlphabet = "23456789ABCDEFGHJKMNPQRSTUVWXYZ";
 
@@ -29,7 +36,7 @@ export const siteIdSchema = z.pipe(
       /^[a-z][a-z0-9-]{0,31}$/,
       "expected a site id: lower-case letters, digits and dashes, at most 32",
     ),
-    z.refine((id) => id !== "coordinator" && id !== "edge" && id !== "route", "that name is reserved"),
+    z.refine((id) => !isOutsider(id) && id !== "route", "that name is reserved"),
   ),
   z.transform((id) => id as SiteId),
 );

@@ -1,7 +1,7 @@
 import { nodesNamed } from "../faults/reducer";
 import { err, ok, type Result } from "../kernel/result";
 import type { Cluster } from "../protocol/cluster";
-import type { NodeId, SiteId } from "../protocol/ids";
+import { isOutsider, type NodeId, type SiteId } from "../protocol/ids";
 import { limits } from "../protocol/limits";
 import type { Verb } from "../protocol/verb";
 import { type City, cities } from "./cities";
@@ -75,10 +75,7 @@ function timelineProblem({ timeline, durationMs }: ScenarioFile, sites: readonly
 }
 
 function verbProblem(verb: Verb, sites: readonly SiteId[]): Problem | null {
-  const outsiders: readonly NodeId[] = ["coordinator", "edge"];
-  const stranger = nodesNamed(verb).find(
-    (node) => !outsiders.includes(node) && !sites.includes(node as SiteId),
-  );
+  const stranger = nodesNamed(verb).find((node) => !isOutsider(node) && !sites.includes(node));
   if (stranger !== undefined) return unknownSite(fieldNaming(verb, stranger), sites);
   if ("from" in verb && verb.from === verb.to) {
     return { path: jsonPath(["to"]), expected: "expected another node than from" };

@@ -1,6 +1,6 @@
 import { must } from "../kernel/assert";
 import { type FaultState, noFaults } from "../protocol/faults";
-import type { NodeId, SiteId } from "../protocol/ids";
+import { type NodeId, outsiders, type SiteId } from "../protocol/ids";
 import { type Conditions, type End, homeOf } from "./ends";
 
 /** What became of the connection between two ends. */
@@ -43,7 +43,7 @@ export function createConnections(
   lifeOf: (node: NodeId) => () => number | null,
   conditions: Conditions,
 ): Connections {
-  const nodes: readonly NodeId[] = [...sites, "coordinator", "edge"];
+  const nodes: readonly NodeId[] = [...sites, ...outsiders];
   const pairs = nodes.flatMap((a, i) => nodes.slice(i + 1).map((b) => pairOf(a, b)));
   const byEnd = new Map<End, Map<End, Pair>>();
   for (const pair of pairs) enter(pair);

@@ -5,7 +5,7 @@ import {
   type SiteToCoordinator,
   siteToCoordinatorSchema,
 } from "../protocol/coordination/message";
-import type { NodeId, OpId, SiteId } from "../protocol/ids";
+import { isOutsider, type NodeId, type OpId, type SiteId } from "../protocol/ids";
 import type { Outcome } from "../protocol/operation";
 import type { SiteMessage } from "../protocol/site/message";
 import type { View } from "../protocol/view";
@@ -81,7 +81,7 @@ export function createPost(options: {
     if (site === undefined) {
       receive(packet);
       deliverOutside(packet);
-    } else if (from === "coordinator" || from === "edge") deliverInside(packet, site);
+    } else if (isOutsider(from)) deliverInside(packet, site);
     else site.host()?.receive(from, frame);
   }
 

@@ -2,7 +2,7 @@ import { Manager } from "socket.io-client";
 import { partsOf } from "../../lib/faults/sides";
 import { botOperation, findOf } from "../../lib/lesson/deeds";
 import { type FaultState, noFaults } from "../../lib/protocol/faults";
-import { opIdOf, type SessionId, type SiteId } from "../../lib/protocol/ids";
+import { isOutsider, opIdOf, type SessionId, type SiteId } from "../../lib/protocol/ids";
 import type { ActTask } from "../../lib/protocol/lab/lesson";
 import { type Place, type Placed, seedOf } from "../../lib/protocol/lab/seat";
 import { type ClaimReply, type Operate, planes, socketPath } from "../../lib/protocol/lab/wire";
@@ -132,5 +132,5 @@ export function createBot(options: BotOptions): Bot {
 /** The sites of a pod as a bot knows them: who is there, and whom a fault names. A partition names all. */
 function sitesIn({ links }: FaultState, peers: readonly SiteId[]): readonly SiteId[] {
   const ends = new Set([...peers, ...links.flatMap(({ from, to }) => [from, to])]);
-  return [...ends].filter((end): end is SiteId => end !== "coordinator" && end !== "edge");
+  return [...ends].filter((end): end is SiteId => !isOutsider(end));
 }

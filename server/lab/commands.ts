@@ -2,7 +2,7 @@ import { faultOf, isFault } from "../../lib/faults/all";
 import { nodesNamed } from "../../lib/faults/reducer";
 import { unreachable } from "../../lib/kernel/assert";
 import { ok, type Result } from "../../lib/kernel/result";
-import type { SiteId } from "../../lib/protocol/ids";
+import { isOutsider, type SiteId } from "../../lib/protocol/ids";
 import { type CommandVerb, commandTargetSchema, commandVerbSchema } from "../../lib/protocol/lab/command";
 import type { PodPicture } from "../../lib/protocol/lab/picture";
 import type { ApiError, CommandDone } from "../../lib/protocol/lab/wire";
@@ -63,14 +63,13 @@ function parseCommand(lab: Lab, body: unknown): Result<Command, ApiError> {
 function concerned(lab: Lab, pods: readonly Pod[], verb: PodVerb): Result<Command, ApiError> {
   const named = nodesNamed(verb);
   const sitesOf = ({ id }: Pod): readonly string[] => podOf(lab.state(), id).sites;
-  const isOutside = (node: string) => node === "coordinator" || node === "edge";
-  const known = pods.filter((pod) => named.every((node) => isOutside(node) || sitesOf(pod).includes(node)));
+  const known = pods.filter((pod) => named.every((node) => isOutsider(node) || sitesOf(pod).includes(node)));
   const [only] = pods;
   if (known.length === 0 && only !== undefined) {
-    const stranger = named.find((node) => !isOutside(node) && !sitesOf(only).includes(node)) ?? named[0];
+    const stranger = named.find((node) => !isOutsider(node) && !sitesOf(only).includes(node)) ?? named[0];
     return refuse(`${stranger} is not a site of ${only.id}: it has ${sitesOf(only).join(", ")}.`);
   }
-  const isOfOne = named.some((node) => !isOutside(node)) || verb.do === "op";
+  const isOfOne = named.some((node) => !isOutsider(node)) || verb.do === "op";
   if (known.length > 1 && isOfOne) {
     return refuse(
       `pod: several have a site of that name, so name one of ${known.map(({ id }) => id).join(", ")}.`,
@@ -162,5 +161,5 @@ export function consequenceOf(
 }
 
 function nameOf(node: string): string {
-  return node === "coordinator" || node === "edge" ? `the ${node}` : cityOf(node as SiteId).city;
+  return isOutsider(node) ? `the ${node}` : cityOf(node as SiteId).city;
 }

@@ -1,4 +1,4 @@
-import type { LabCode, PodId, SiteId } from "../../lib/protocol/ids";
+import type { LabCode, Outsider, PodId, SiteId } from "../../lib/protocol/ids";
 import { limits } from "../../lib/protocol/limits";
 import type { Counted, TraceBody, TraceEvent } from "../../lib/protocol/trace";
 import type { ServerClock } from "../clock";
@@ -15,7 +15,7 @@ import { createTestimony, type TestimonyOptions } from "./testimony";
 /** The evidence of one pod: what its seats report of themselves, and what the server saw. */
 export type PodTrace = {
   /** Records what the server itself observed, as the coordinator or as the world's clients. */
-  readonly record: (site: "coordinator" | "edge", body: TraceBody) => void;
+  readonly record: (site: Outsider, body: TraceBody) => void;
   /**
    * Stores a seat's batch and resolves to the highest event number (`e`) that is stored of this site: the seat may
    * forget everything up to there. Events that are stored already are skipped. An empty batch asks for the highest
@@ -96,7 +96,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
     options.onEvents(events);
   }
 
-  function record(site: "coordinator" | "edge", body: TraceBody): void {
+  function record(site: Outsider, body: TraceBody): void {
     const e = (lastE.get(site) ?? 0) + 1;
     const wallMs = clock.wall();
     const stamp = { site, e, vc: { [site]: e }, atMs: nowMs(), errMs: 0, wallMs };

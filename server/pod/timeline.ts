@@ -1,3 +1,4 @@
+import { isOutsider } from "../../lib/protocol/ids";
 import type { TraceEvent, TraceKind } from "../../lib/protocol/trace";
 
 /** Who is told of it; each at a pace of its own. */
@@ -91,7 +92,7 @@ function isLong(event: TraceEvent): boolean {
 
 function keep(told: Told, event: TraceEvent): void {
   const { site } = event;
-  const most = site === "coordinator" || site === "edge" ? mostOfServer : mostOfSite;
+  const most = isOutsider(site) ? mostOfServer : mostOfSite;
   told.set(site, [...(told.get(site) ?? []), event].slice(-most));
 }
 

@@ -1,5 +1,5 @@
 import { unreachable } from "../../kernel/assert";
-import type { NodeId, SiteId } from "../../protocol/ids";
+import { type NodeId, outsiders, type SiteId } from "../../protocol/ids";
 import type { Verb } from "../../protocol/verb";
 import { type ShapeName, type Silence, shapeNames, silences } from "./shapes";
 import { type Chance, faultMs, heavyTailMs, shuffled } from "./tables";
@@ -49,7 +49,7 @@ export function episode(
   const atMs = 200 + chance.below(Math.max(1, untilMs - 1000), draws.at);
   const endMs = Math.min(untilMs, atMs + chance.pick(faultMs, draws.lasts));
   const site = chance.pick(sites, draws.site);
-  const others: NodeId[] = [...sites.filter((other) => other !== site), "coordinator", "edge"];
+  const others: NodeId[] = [...sites.filter((other) => other !== site), ...outsiders];
   const peer = chance.pick(others, draws.peer);
   const here: Episode = { atMs, endMs, site, peer, sites, chance };
   return isShape(kind) ? partition(kind, here) : trouble(kind, here);
@@ -165,7 +165,7 @@ function flaky({ atMs, endMs, site, peer, chance }: Episode): TimedVerb[] {
 
 /** FoundationDB's swizzle: a site's links stop one by one, and come back one by one in another order. */
 function swizzle({ atMs, endMs, site, sites, chance }: Episode): TimedVerb[] {
-  const others: NodeId[] = [...sites.filter((other) => other !== site), "coordinator", "edge"];
+  const others: NodeId[] = [...sites.filter((other) => other !== site), ...outsiders];
   const step = Math.max(1, Math.floor((endMs - atMs) / (2 * others.length)));
   const both = (peer: NodeId) => ({ from: site, to: peer, oneWay: false }) as const;
   const down = shuffled(others, chance, draws.order);

@@ -1,4 +1,4 @@
-import type { NodeId } from "../../protocol/ids";
+import { type NodeId, outsiders } from "../../protocol/ids";
 import { type Chance, shuffled } from "./tables";
 
 /** A direction that is silenced. */
@@ -23,20 +23,18 @@ const draws = { outsiders: 20, shuffle: 30, side: 60 } as const;
  * in no group, or each in one at random.
  */
 export function silences(shape: ShapeName, sites: readonly NodeId[], chance: Chance): readonly Silence[] {
-  const outsiders = (["coordinator", "edge"] as const).filter((_, i) =>
-    chance.isLikely(50, draws.outsiders + i),
-  );
+  const grouped = outsiders.filter((_, i) => chance.isLikely(50, draws.outsiders + i));
   const mixed = shuffled(sites, chance, draws.shuffle);
   const half = Math.max(1, mixed.length >> 1);
   switch (shape) {
     case "halves":
-      return across(withOutsiders([mixed.slice(0, half), mixed.slice(half)], outsiders, chance), true);
+      return across(withOutsiders([mixed.slice(0, half), mixed.slice(half)], grouped, chance), true);
     case "random-halves":
-      return across(withOutsiders(sides(sites, chance), outsiders, chance), true);
+      return across(withOutsiders(sides(sites, chance), grouped, chance), true);
     case "isolate":
-      return across([mixed.slice(0, 1), [...mixed.slice(1), "coordinator", "edge"]], true);
+      return across([mixed.slice(0, 1), [...mixed.slice(1), ...outsiders]], true);
     case "one-way":
-      return across(withOutsiders(sides(sites, chance), outsiders, chance), false);
+      return across(withOutsiders(sides(sites, chance), grouped, chance), false);
     case "bridge":
       // The first of the shuffled sites sees both halves.
       return across([mixed.slice(1, 1 + half), mixed.slice(1 + half)], true);
@@ -52,14 +50,14 @@ function sides(sites: readonly NodeId[], chance: Chance): [NodeId[], NodeId[]] {
 
 function withOutsiders(
   [left, right]: readonly [readonly NodeId[], readonly NodeId[]],
-  outsiders: readonly NodeId[],
+  grouped: readonly NodeId[],
   chance: Chance,
 ): [NodeId[], NodeId[]] {
   const isLeft = (_: NodeId, i: number) => chance.isLikely(50, draws.outsiders + 4 + i);
   const isRight = (node: NodeId, i: number) => !isLeft(node, i);
   return [
-    [...left, ...outsiders.filter(isLeft)],
-    [...right, ...outsiders.filter(isRight)],
+    [...left, ...grouped.filter(isLeft)],
+    [...right, ...grouped.filter(isRight)],
   ];
 }
 
