@@ -12,7 +12,7 @@ import type { TraceEvent } from "../protocol/trace";
 
 /**
  * A store outside React: `useSyncExternalStore(store.subscribe, store.get)`. `get` returns the same
- * object until something changed, and changes at most once per animation frame.
+ * object until something changed, and changes at most 20 times a second.
  */
 export type Store<T> = { readonly get: () => T; readonly subscribe: (listener: () => void) => () => void };
 
