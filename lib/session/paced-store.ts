@@ -38,11 +38,17 @@ export function createPacedStore<T>(
     building = undefined;
     builtAt = performance.now();
     built = build();
+  }
+
+  function look(): void {
+    rebuild();
     if (isNews(shown, built)) publish();
     else quiet ??= setTimeout(publish, Math.max(0, shownAt + quietMs - builtAt));
   }
 
   function publish(): void {
+    // Never a value older than the last touch: a text box would take back the letter that was just typed.
+    if (building !== undefined) rebuild();
     clearTimeout(quiet);
     quiet = undefined;
     shownAt = performance.now();
@@ -57,10 +63,10 @@ export function createPacedStore<T>(
       return () => listeners.delete(listener);
     },
     touch: () => {
-      if (!closed) building ??= setTimeout(rebuild, Math.max(gatherMs, builtAt + restMs - performance.now()));
+      if (!closed) building ??= setTimeout(look, Math.max(gatherMs, builtAt + restMs - performance.now()));
     },
     fresh: () => {
-      if (building !== undefined) rebuild();
+      if (building !== undefined) look();
       return built;
     },
     close: () => {

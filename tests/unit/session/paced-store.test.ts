@@ -52,6 +52,15 @@ test("what is no news is told once a second, and its last value is not forgotten
   ]);
 });
 
+test("what is told is never older than the last change: a text box would take back the letter just typed", () => {
+  const { told, move } = watched();
+  move("gauge");
+  vi.advanceTimersByTime(995);
+  move("news");
+  vi.runAllTimers();
+  expect(told).toEqual([{ atMs: 1000, news: 1, gauge: 1 }]);
+});
+
 test("who asks for a fresh value gets every change, news or not", () => {
   const { store, told, move } = watched();
   move("gauge");
