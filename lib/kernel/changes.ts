@@ -27,11 +27,13 @@ export function withChanges(before: unknown, changes: unknown): unknown {
   return Object.fromEntries(Object.entries(before).map(([name, value]) => [name, change(value, name)]));
 }
 
-function isInside(value: unknown): value is Readonly<Record<string, unknown>> {
+/** True for an object or a list: a value that has members. */
+export function isInside(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null;
 }
 
-function haveSameNames(a: object, b: object): boolean {
+/** Reads the names of the members, and none of their values. */
+export function haveSameNames(a: object, b: object): boolean {
   const names = Object.keys(a);
   return (
     Array.isArray(a) === Array.isArray(b) &&

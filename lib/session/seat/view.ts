@@ -1,4 +1,5 @@
 import type { EngineSnapshot } from "../../engine/types";
+import { haveSameNames, isInside } from "../../kernel/changes";
 import { taskAt } from "../../lesson/deeds";
 import { errorCodes } from "../../protocol/error-code";
 import type { SiteId } from "../../protocol/ids";
@@ -126,16 +127,10 @@ export function isNews(shown: SeatView, built: SeatView): boolean {
 
 function differ(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return false;
-  if (!hasMembers(a) || !hasMembers(b)) return true;
-  const names = Object.keys(b);
-  if (names.length !== Object.keys(a).length) return true;
-  return names.some((name) => {
+  if (!isInside(a) || !isInside(b) || !haveSameNames(a, b)) return true;
+  return Object.keys(b).some((name) => {
     const how = compared.get(name);
     if (how === "never") return false;
     return how === "by identity" ? a[name] !== b[name] : differ(a[name], b[name]);
   });
-}
-
-function hasMembers(value: unknown): value is Readonly<Record<string, unknown>> {
-  return typeof value === "object" && value !== null;
 }
