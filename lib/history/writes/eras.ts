@@ -9,6 +9,8 @@ export type Era = {
   /** The rule in force; of an era that is over, the last one: by that its data went on. */
   rule: string;
   isOver: boolean;
+  /** Of an era that is over, the site with whose data the next one began. */
+  seed?: string | undefined;
 };
 
 /** One generation of the data, which began with an epoch; `era` is null while there is one log. */
@@ -52,7 +54,7 @@ export function createEras(): Eras {
         era.rule = rule;
         return;
       }
-      if (era !== null) era.isOver = true;
+      if (era !== null) Object.assign(era, { isOver: true, seed: view.seed });
       if (!isSameData) {
         past = [...past, now].slice(-generationsKept);
         now = {

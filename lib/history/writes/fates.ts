@@ -12,7 +12,7 @@ import {
   standingOn,
   tookAway,
 } from "./standing";
-import { saw, type Write, type Writes } from "./write";
+import { hasRead, saw, type Write, type Writes } from "./write";
 import { canEmpty, carries, fieldOf, isOfOneField, isWhole, keepsUnread, merges, slotOf } from "./write-kind";
 
 /**
@@ -81,8 +81,7 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
     // A write to a part of the value, such as an increment, first resolves the siblings to one value, which
     // does not add them up.
     const reader = rule === "siblings" ? readerOf(write, on) : undefined;
-    if (reader !== undefined && !isWhole(reader.f))
-      return adds(write.f) ? "silentlyLost" : fateInMerge(write, final, key);
+    if (reader !== undefined && !isWhole(reader.f)) return fateInResolved(write);
     if (isReplaced && isSeenByKept(on, write)) return "overwrittenKnowingly";
     // A deletion removes only the versions that its author had read, so it took effect even where
     // another value is left.
@@ -93,6 +92,17 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
     if (rule === "app" && write.era?.isOver) return "merged";
     if (rule !== null) return "silentlyLost";
     return isReplacedAfterLog(write, afterLog) ? "overwrittenKnowingly" : "erased";
+  }
+
+  /** A part lives on in the values that were made of it, and the next system takes only one of those over. */
+  function fateInResolved(write: Write): Fate {
+    if (adds(write.f)) return "silentlyLost";
+    const isHeir = (other: Write) => other !== write && other.era === write.era && hasRead(other, write);
+    const isLeftBehind =
+      write.era?.isOver === true &&
+      findAfter(on, write, (other) => isHeir(other) && !isLoss(fateOf(other))) === undefined &&
+      on.some((other) => isHeir(other) && isLeftBeside(other));
+    return isLeftBehind ? "erased" : fateInMerge(write, final, key);
   }
 
   /**
@@ -183,6 +193,11 @@ function takersIn(on: readonly Write[]): OnKey["takers"] {
   const takers = new Map<string | null, Write[]>();
   for (const write of on) if (!adds(write.f)) add(takers, slotOf(write), write);
   return takers;
+}
+
+/** True for a sibling that the seed of the next system had, and could not carry over. */
+function isLeftBeside({ era, discarded, formerHolders }: Write): boolean {
+  return discarded && era?.seed !== undefined && formerHolders.includes(era.seed);
 }
 
 function isSeenIn(writes: readonly Write[], write: Write): boolean {

@@ -29,10 +29,11 @@ export function isLoss(fate: Fate | undefined): fate is "silentlyLost" | "erased
  */
 export function standingOn(on: readonly Write[]): FinalKey {
   const children = childrenIn(on);
-  const isGone = ({ discarded, absent, holders }: Write) => discarded || absent || holders.size === 0;
+  const leftOut = new Set(on.filter(({ discarded, absent }) => discarded || absent).map(({ op }) => op));
+  const isGone = ({ op, holders }: Write) => leftOut.has(op) || holders.size === 0;
   const heads = on.filter((write) => {
     const heirs = children.get(write.op) ?? [];
-    const isBeaten = write.era !== null && !keepsUnread(write.era.rule) && isBehind(write, heirs);
+    const isBeaten = write.era !== null && !keepsUnread(write.era.rule) && isBehind(write, heirs, leftOut);
     // With a slow clock a write loses to the very one that it was made of.
     const isReplaced = heirs.some((heir) => !isGone(heir) && !heir.yieldedTo.has(write.op));
     const isStanding = !isGone(write) && !isBeaten && !isReplaced;
@@ -46,10 +47,14 @@ export function standingOn(on: readonly Write[]): FinalKey {
 
 /**
  * True for a write that gave way to another one. Of two concurrent deletions neither is lost, but only one stands
- * for both from then on.
+ * for both from then on. What a change of system has left out beats nothing any more.
  */
-function isBehind({ f, beatenAt, yieldedTo }: Write, heirs: readonly Write[]): boolean {
-  if (beatenAt.size > 0) return true;
+function isBehind(
+  { f, beatenAt, yieldedTo }: Write,
+  heirs: readonly Write[],
+  leftOut: ReadonlySet<string>,
+): boolean {
+  for (const other of beatenAt.values()) if (!leftOut.has(other)) return true;
   return f === "delete" && [...yieldedTo].some((other) => heirs.every(({ op }) => op !== other));
 }
 

@@ -188,9 +188,19 @@ export function createWriteLog(): WriteLog {
   function onView(event: EventOf<"view">): void {
     const before = eras.now();
     eras.onView(event);
-    if (eras.now() !== before) begunAt.clear();
+    if (eras.now() !== before) beginWith(event.seed, before.number);
     reach(event.epoch);
     changed = new Set(byKey.keys());
+  }
+
+  /** A generation begins with its seed's log, also where another site had claimed a later reign without those writes. */
+  function beginWith(seed: string | undefined, after: number): void {
+    begunAt.clear();
+    for (const write of [...lives.values()].flat()) {
+      if (seed === undefined || write.place?.generation !== after || !write.holders.has(seed)) continue;
+      write.absent = false;
+      write.discarded = false;
+    }
   }
 
   /**
