@@ -35,7 +35,9 @@ export function KeysTable({
                 <Value {...{ state, nameOf }} />
               </td>
               <td className="w-2/7 py-1 text-right text-note break-words text-muted">
-                {state.version === null ? "nobody" : inWords(state.version, nameOf)}
+                {state.version === null
+                  ? "nobody"
+                  : inWords(state.version, nameOf).replace(/ (?=\d+$)/, "\u00a0")}
               </td>
             </tr>
           ))}
