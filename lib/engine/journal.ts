@@ -1,8 +1,10 @@
 import { unreachable } from "../kernel/assert";
 import { isDecidedBySites } from "../protocol/deciders";
+import type { SiteId } from "../protocol/ids";
 import { limits } from "../protocol/limits";
 import { origin } from "../protocol/position";
 import type { Copy } from "../protocol/site/message";
+import { cityOf } from "../protocol/words";
 import type { Mode } from "./mode";
 import { persist, record, replaceJournal, type Site } from "./site";
 import type { DiscardedWrite, SiteMeta } from "./types";
@@ -38,6 +40,12 @@ export function noteDiscarded(site: Site, lost: readonly DiscardedWrite[]): void
     record(site, { kind: "discard", op: opId, key: op.key, position, why });
   }
   site.discarded = [...site.discarded, ...news].slice(-limits.discardedShown);
+}
+
+/** Records that this site holds what is in a copy: else those writes would seem lost with the disks that had them first. */
+export function noteCopied(site: Site, from: SiteId, copy: Copy): void {
+  const text = `${cityOf(site.identity.site)} has a full copy from ${cityOf(from)}.`;
+  record(site, { kind: "note", text, holds: copy.kind === "merge" ? copy.seen : copy.shadow });
 }
 
 /** Why a write of this site is not in the copy that replaces its data (E52). */

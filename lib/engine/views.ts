@@ -1,13 +1,15 @@
 import { must } from "../kernel/assert";
 import type { SiteId } from "../protocol/ids";
 import type { SiteMessageOf } from "../protocol/site/message";
+import type { Vector } from "../protocol/vector";
 import type { View } from "../protocol/view";
+import { cityOf } from "../protocol/words";
 import { giveUp } from "./answer";
 import { beat, mayAct, voidGrants } from "./heartbeat";
-import { compact, noteDiscarded, persistMeta } from "./journal";
+import { compact, noteCopied, noteDiscarded, persistMeta } from "./journal";
 import { leadershipAfter } from "./leadership";
 import { modeKindOf } from "./parts";
-import { atEnd, copyPatienceMs, isFirstLife, isMember, peersOf, send, setTimer } from "./site";
+import { atEnd, copyPatienceMs, isFirstLife, isMember, peersOf, record, send, setTimer } from "./site";
 import { type Shell, settleRole } from "./standing";
 
 /** How often unanswered messages are looked at again, in ms. */
@@ -76,7 +78,7 @@ function changeGeneration(shell: Shell, view: View): void {
   const alone = peersOf(site).length === 0;
   if (!isMember(site)) forget(shell, view);
   else if (view.seed === null) startEmpty(shell, view);
-  else if (view.seed === me && (alone || !site.blank)) convert(shell, view);
+  else if (view.seed === me && (alone || !site.blank)) sow(shell, view);
   // A seed whose disk was lost has nothing to give; whoever already copied from it has.
   else askForCopy(shell, view.seed === me ? must(peersOf(site)[0], "not alone") : view.seed);
 }
@@ -87,8 +89,16 @@ function forget(shell: Shell, view: View): void {
   shell.mode = shell.createMode(modeKindOf(view.cluster));
 }
 
-/** The seed of a generation keeps its own data, in the form that the new mode needs. */
-function convert(shell: Shell, view: View): void {
+/** The seed of a generation keeps its own data, and tells which writes are in it: all others are lost from now on. */
+function sow(shell: Shell, view: View): void {
+  const { site } = shell;
+  const holds = convert(shell, view);
+  const text = `The cluster goes on with the data of ${cityOf(site.identity.site)}.`;
+  record(site, { kind: "note", text, holds, begins: view.generation });
+}
+
+/** Puts the data into the form that the new mode needs; gives the writes that are in it. */
+function convert(shell: Shell, view: View): Vector {
   const { site } = shell;
   const data = shell.mode.portable();
   noteDiscarded(site, data.lost);
@@ -97,6 +107,7 @@ function convert(shell: Shell, view: View): void {
   site.history = [];
   shell.mode.adopt(data);
   beginGeneration(shell, view);
+  return data.shadow;
 }
 
 function startEmpty(shell: Shell, view: View): void {
@@ -163,6 +174,7 @@ export function installCopy(shell: Shell, from: SiteId, message: SiteMessageOf<"
   site.shadow = {};
   shell.mode.install(message.copy);
   noteDiscarded(site, lost);
+  noteCopied(site, from, message.copy);
   beginGeneration(shell, view);
   shell.mode.onView(null);
   settleRole(shell);

@@ -168,6 +168,10 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     canWrite: z.optional(z.boolean()),
     /** The coordinator's, where events before this one are no longer kept. */
     counted: z.optional(countedSchema),
+    /** A site has taken data in as a whole, with no `apply` of each write: those that this version vector covers. */
+    holds: z.optional(z.record(z.string(), z.int())),
+    /** A seed's, beside `holds`: the generation that begins with just those writes. */
+    begins: z.optional(z.int()),
   }),
 ]);
 const stampSchema = z.object(stamp);

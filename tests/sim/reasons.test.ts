@@ -137,3 +137,13 @@ test("a city that wakes and adds to an old total is named, not chance", () => {
   const { cause } = told({ writing: [0, 3_400], faults });
   expect(cause).toMatch(/^Mumbai wrote later without having seen them/);
 });
+
+test("a vote that died with the disk of a single server is laid to that disk, whoever had saved it before", () => {
+  const faults = [
+    { atMs: 13_000, do: "configure", cluster: { preset: "single" } },
+    { atMs: 17_000, do: "crash", site: "mumbai", disk: "lost" },
+  ];
+  const { losses } = told({ writing: [1_000, 2_000], cluster: under("crdt"), faults });
+  expect(new Set(losses.map(({ savedBy }) => savedBy)).size).toBe(2);
+  for (const { why } of losses) expect(why).toMatchObject({ kind: "disk-lost", site: "mumbai" });
+});

@@ -1,20 +1,32 @@
 import { expect, test } from "vitest";
 import { createJudge } from "../../lib/history/writes/judge";
 import { planOf } from "../../lib/scenario/plan";
+import type { ScenarioInput } from "../../lib/scenario/schema";
 import { runPlan } from "../../lib/sim/run";
 import { machines, network } from "../../lib/tools/invariants";
+import type { FaultKind } from "../../lib/tools/swarm/faults";
 import { switchScenario } from "./switches";
 
-/** Everybody adds elements of his own to one set, so its last value says which saved writes are gone. */
-function additions(seed: number) {
-  const scenario = switchScenario(seed, [...network, ...machines], ({ name }) => name !== "couchdb");
+type Traffic = NonNullable<ScenarioInput["traffic"]>[number];
+
+/** A chain of switches in which everybody does one thing to one key, so its last value says what is gone. */
+function chain(seed: number, faults: readonly FaultKind[], work: Pick<Traffic, "mix" | "toMs">) {
+  const scenario = switchScenario(seed, [...network, ...faults], ({ name }) => name !== "couchdb");
   const traffic = (scenario.traffic ?? []).map((each) => ({
     ...{ ...each, everyMs: Math.max(400.013, each.everyMs) },
-    ...{ mix: { add: 1 }, keys: ["k"] },
+    ...{ ...work, keys: ["k"] },
   }));
   const plan = planOf({ ...scenario, traffic, settleMs: 90_000 });
   if (!plan.ok) throw new Error(plan.error.expected);
   return runPlan(plan.value, { detail: "outline", checks: [] });
+}
+
+const additions = (seed: number) => chain(seed, machines, { mix: { add: 1 } });
+
+/** The votes end before the switches and the faults do. */
+function switchedVotes(seed: number) {
+  const faults = ["crash", "pause", "lost-disk", "promote", "slow-apply"] as const;
+  return chain(seed, faults, { mix: { increment: 1 }, toMs: 3000 + (seed % 10) * 1000 });
 }
 
 test.each([
@@ -32,4 +44,82 @@ test.each([
   expect(gone.length).toBeGreaterThan(0);
   expect(named.sort()).toEqual(gone.map(({ id }) => id).sort());
   expect(report.metrics.lostWrites).toBe(gone.length);
+});
+
+type Timeline = NonNullable<ScenarioInput["timeline"]>;
+
+/** Three cities vote for three seconds and then only watch. What is gone by the counter, the wall and the report. */
+function votesGone(preset: string, timeline: Timeline) {
+  const sites = ["mumbai", "pune", "london"];
+  const plan = planOf({
+    ...{ name: "votes", seed: 1, durationMs: 70_000, settleMs: 30_000, sites, cluster: { preset }, timeline },
+    network: { delayMs: 20 },
+    traffic: [{ session: "a", site: "pune", everyMs: 300, toMs: 3000, mix: { increment: 1 }, keys: ["k"] }],
+  });
+  if (!plan.ok) throw new Error(plan.error.expected);
+  const { report, events } = runPlan(plan.value, { detail: "outline", checks: [] });
+  const wall = createJudge();
+  for (const event of events) wall.add(event);
+  const counted = Math.max(...Object.values(report.final).map(({ keys }) => Number(keys.k ?? 0)));
+  const gone = report.ops.filter(({ status }) => status === "ok").length - counted;
+  return { gone, wall: wall.counts().lostWrites, report: report.metrics.lostWrites };
+}
+
+const switchTo = (preset: string, atMs = 3500) => ({ atMs, do: "configure", cluster: { preset } }) as const;
+const burn = (site: string, atMs: number): Timeline => [
+  { atMs, do: "crash", site, disk: "lost" },
+  { atMs: atMs + 1000, do: "restart", site },
+];
+
+test.each(["postgres-async", "etcd-raft", "dynamodb-global-tables", "cassandra-one"])(
+  "[E14] what was written before a switch to %s is not lost with the disks that had it first",
+  (preset) => {
+    const oneByOne = [...burn("mumbai", 5000), ...burn("pune", 25_000), ...burn("london", 45_000)];
+    expect(votesGone("yjs", [switchTo(preset), ...oneByOne])).toEqual({ gone: 0, wall: 0, report: 0 });
+  },
+);
+
+test.each([
+  ["yjs", "single"],
+  ["cassandra-one", "etcd-raft"],
+])("[E14] what the seed lacks is counted though nobody writes again: %s to %s", (from, to) => {
+  const cut: Timeline = [
+    { atMs: 1000, do: "isolate", site: "pune" },
+    { atMs: 20_000, do: "heal" },
+  ];
+  const { gone, ...counted } = votesGone(from, [...cut, switchTo(to)]);
+  expect(gone).toBeGreaterThan(3);
+  expect(counted).toEqual({ wall: gone, report: gone });
+});
+
+test("a single server's disk takes all with it, whatever its former copies still hold", () => {
+  const counted = votesGone("postgres-async", [
+    switchTo("yjs", 3200),
+    switchTo("single", 6000),
+    ...burn("mumbai", 10_000),
+  ]);
+  expect(counted).toEqual({ gone: 10, wall: 10, report: 10 });
+});
+
+test("where nobody may lead after a lost disk, what the copies hold is not lost", () => {
+  const { report, events } = switchedVotes(1072);
+  expect(events.findLast((event) => event.kind === "view")?.primary).toBeNull();
+  expect(report.final.pune?.keys.k).toBe(report.ledger.ackedWrites);
+  expect(report.metrics.lostWrites).toBe(0);
+});
+
+test.each([
+  ["a sibling was read by a write that never reached the seed", 973],
+  ["a copy brings along which writes had been beaten", 1397],
+  ["a seed that has lost its disk begins the generation once more", 1945],
+])("wall and report count the votes that are gone, though %s (chain %i)", (_, seed) => {
+  const { report, events } = switchedVotes(seed);
+  const wall = createJudge();
+  for (const event of events) wall.add(event);
+  const counted = Number(Object.values(report.final).find(({ role }) => role === "primary")?.keys.k);
+  const { lostWrites, unknownOps } = report.metrics;
+  // A vote without an answer may have been counted.
+  expect(counted + lostWrites - report.ledger.ackedWrites).toBeGreaterThanOrEqual(0);
+  expect(counted + lostWrites - report.ledger.ackedWrites).toBeLessThanOrEqual(unknownOps);
+  expect(wall.counts().lostWrites).toBe(lostWrites);
 });

@@ -5,7 +5,7 @@ import type { ConsensusEntry } from "../../protocol/site/consensus";
 import type { Copy, SiteMessageOf } from "../../protocol/site/message";
 import { cityOf } from "../../protocol/words";
 import { leaveUnknown } from "../answer";
-import { noteDiscarded } from "../journal";
+import { noteCopied, noteDiscarded } from "../journal";
 import { forwardAgain } from "../log/forwarding";
 import { appendEntry, endOf, flushTo, holds, isRun, positionAt, truncate } from "../log/log";
 import { atEnd, persist, send, whenDurable } from "../site";
@@ -78,6 +78,7 @@ export function onCopy(state: Consensus, from: SiteId, copy: Copy): void {
     installLog(site, log, copy);
     state.committed = Math.max(state.committed, position.lsn);
     noteDiscarded(site, lost);
+    noteCopied(site, from, copy);
     state.calls.compact();
   }
   stage.agreed = Math.max(stage.agreed, position.lsn);

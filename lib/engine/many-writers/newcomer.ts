@@ -5,7 +5,7 @@ import type { SiteId } from "../../protocol/ids";
 import type { MergeCopy, StampedKey, Write } from "../../protocol/site/merge-copy";
 import type { Copy } from "../../protocol/site/message";
 import { cityOf, seconds } from "../../protocol/words";
-import { notReceived, notSettled, versionsIn } from "../journal";
+import { noteCopied, notReceived, notSettled, versionsIn } from "../journal";
 import { note, peersOf, persist, record, type Site } from "../site";
 import type { DiscardedWrite } from "../types";
 import { forgetsInTime, type Stamps } from "./forgetting";
@@ -94,6 +94,7 @@ export function mergeIn(site: Site, held: Held, from: SiteId, copy: MergeCopy): 
     const isShownNow = before !== opId && shown(each.key) === opId;
     if (isShownNow || seq > (seen[stream] ?? 0)) trace(site, held, each, before);
   }
+  noteCopied(site, from, copy);
   return null;
 }
 

@@ -4,7 +4,7 @@ import type { Position } from "../../protocol/position";
 import type { LogEntry } from "../../protocol/site/log-entry";
 import type { SiteMessageOf } from "../../protocol/site/message";
 import { cityOf } from "../../protocol/words";
-import { noteDiscarded } from "../journal";
+import { noteCopied, noteDiscarded } from "../journal";
 import { hastenForwarded } from "../log/forwarding";
 import { endOf, flushTo, isRun } from "../log/log";
 import { atEnd, copyPatienceMs, isMember, persist, send, whenDurable } from "../site";
@@ -95,6 +95,7 @@ export function onCopy(writer: OneWriter, from: SiteId, message: SiteMessageOf<"
   if (from !== upstreamOf(writer) || !(isAwaited || bringsMore(site, log, message.copy))) return false;
   noteDiscarded(site, lostWrites(writer, entriesBeyond(site, log, message.copy)));
   installLog(site, log, message.copy);
+  noteCopied(site, from, message.copy);
   writer.out = null;
   return true;
 }

@@ -66,8 +66,12 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
   if (write.fate === "erased") {
     const copies = copiesOf(write, savedBy).length;
     const copied = copies > 0 && { copies };
-    const isBurnt = !write.discarded && (burntMs.get(savedBy) ?? -1) >= write.atMs - write.errMs;
-    if (isBurnt) return { kind: "disk-lost", site: savedBy, ...copied };
+    // After a change of system the last disk that had it may be another site's.
+    const last =
+      write.holders.size === 0 ? siteIdSchema.safeParse(write.formerHolders.at(-1)).data : undefined;
+    const isBurnt = (site: SiteId) => (burntMs.get(site) ?? -1) >= write.atMs - write.errMs;
+    const site = write.discarded ? undefined : [savedBy, last ?? savedBy].find(isBurnt);
+    if (site !== undefined) return { kind: "disk-lost", site, ...copied };
     return { kind: "not-copied", leader: savedBy, by: leaderAfter(savedBy, mineMs), ...copied };
   }
   const winner = sources.winnerOver(write);

@@ -20,7 +20,7 @@ type Generation = {
   /** It began with the data of one site, and not empty. */
   readonly isSeeded: boolean;
   era: Era | null;
-  /** What the author of its first write had seen before: no more than that was taken over. */
+  /** The writes that it began with: as its seed tells, or else what the author of its first write had seen. */
   takenOver: Vector | null;
 };
 
@@ -30,6 +30,8 @@ type Eras = {
   readonly now: () => Generation;
   /** That of a write: a site that is cut off goes on in the old one, and live any site may tell of it late. */
   readonly of: (epoch: number) => Generation;
+  /** A seed tells what it has begun a generation with. */
+  readonly onBegun: (generation: number, shadow: Vector) => void;
   /** True where this is the first write of a generation, which shows what it began with. */
   readonly onAppend: (write: Arrival) => boolean;
   /** True for a write that the site with whose data a later generation began had never received. */
@@ -69,6 +71,11 @@ export function createEras(): Eras {
     },
     now: () => now,
     of,
+    onBegun(generation, shadow) {
+      const begun = [...past, now].find(({ number }) => number === generation);
+      // A seed that has lost its disk since may begin once more, with nothing; the others have what it had.
+      if (begun?.isSeeded) begun.takenOver ??= shadow;
+    },
     onAppend({ position, shadow }) {
       const generation = of(position.epoch);
       if (!generation.isSeeded || generation.takenOver !== null) return false;
@@ -77,9 +84,12 @@ export function createEras(): Eras {
     },
     isLeftOut(epoch, shadow) {
       if (epoch >= now.fromEpoch) return false;
-      const later = [...past, now].filter(({ fromEpoch }) => fromEpoch > epoch);
-      const takenOver = later.find((one) => one.takenOver !== null || !one.isSeeded)?.takenOver ?? null;
-      return takenOver !== null && !covers(takenOver, shadow);
+      for (const { fromEpoch, isSeeded, takenOver } of [...past, now]) {
+        if (fromEpoch <= epoch) continue;
+        if (!isSeeded) return false;
+        if (takenOver !== null && !covers(takenOver, shadow)) return true;
+      }
+      return false;
     },
   };
 }

@@ -253,7 +253,7 @@ function isUndone(write: Write, { takers }: OnKey): boolean {
 
 /** True where a site shows another value of the same field, whose author had not seen this one. */
 function isBeaten(write: Write, key: OnKey): boolean {
-  const beaters = knownAmong(write.beatenAt.values(), key);
+  const beaters = knownAmong(write.beatenAt.values(), key).filter(({ holders }) => holders.size > 0);
   return beaters.some((other) => !adds(other.f) && !carries(other, write) && !saw(other, write));
 }
 

@@ -29,11 +29,11 @@ export function isLoss(fate: Fate | undefined): fate is "silentlyLost" | "erased
  */
 export function standingOn(on: readonly Write[]): FinalKey {
   const children = childrenIn(on);
-  const leftOut = new Set(on.filter(({ discarded, absent }) => discarded || absent).map(({ op }) => op));
-  const isGone = ({ op, holders }: Write) => leftOut.has(op) || holders.size === 0;
+  const isGone = ({ discarded, absent, holders }: Write) => discarded || absent || holders.size === 0;
+  const gone = new Set(on.filter(isGone).map(({ op }) => op));
   const heads = on.filter((write) => {
     const heirs = children.get(write.op) ?? [];
-    const isBeaten = write.era !== null && !keepsUnread(write.era.rule) && isBehind(write, heirs, leftOut);
+    const isBeaten = write.era !== null && !keepsUnread(write.era.rule) && isBehind(write, heirs, gone);
     // With a slow clock a write loses to the very one that it was made of.
     const isReplaced = heirs.some((heir) => !isGone(heir) && !heir.yieldedTo.has(write.op));
     const isStanding = !isGone(write) && !isBeaten && !isReplaced;
@@ -47,20 +47,20 @@ export function standingOn(on: readonly Write[]): FinalKey {
 
 /**
  * True for a write that gave way to another one. Of two concurrent deletions neither is lost, but only one stands
- * for both from then on. What a change of system has left out beats nothing any more.
+ * for both from then on. A write that is gone itself beats nothing any more.
  */
 function isBehind(
   { f, beatenAt, yieldedTo }: Write,
   heirs: readonly Write[],
-  leftOut: ReadonlySet<string>,
+  gone: ReadonlySet<string>,
 ): boolean {
-  for (const other of beatenAt.values()) if (!leftOut.has(other)) return true;
+  for (const other of beatenAt.values()) if (!gone.has(other)) return true;
   return f === "delete" && [...yieldedTo].some((other) => heirs.every(({ op }) => op !== other));
 }
 
-/** The first write whose session had read another one; undefined where nobody has. */
+/** The first write whose session had read another one, of those that a change of system has not left out. */
 export function readerOf(write: Write, on: readonly Write[]): Write | undefined {
-  return findAfter(on, write, (other) => other !== write && hasRead(other, write));
+  return findAfter(on, write, (other) => other !== write && !other.absent && hasRead(other, write));
 }
 
 /**
@@ -202,6 +202,8 @@ export function keysAsTheyStand(run: Run, writes: Writes): (key: string) => Fina
 /** What each key shows at the end, at the site whose history counts. */
 function finalKeysOf(run: Run): (key: string) => FinalKey {
   const showing = sitesShowing(run);
+  // Where nobody leads, a site may show less than its disk holds, or than another's does: it proves no loss.
+  const isLed = run.sites.some(({ state }) => state.role === "primary");
   return (key) => {
     const sites = showing(key);
     const end = sites.find(({ site }) => site === run.authority) ?? sites[0];
@@ -209,7 +211,7 @@ function finalKeysOf(run: Run): (key: string) => FinalKey {
       version: end?.versions[key] ?? null,
       value: (end?.state.keys[key] ?? null) as Json,
       beside: end?.beside?.[key] ?? [],
-      sites: sites.map(({ site }) => site),
+      sites: isLed ? sites.map(({ site }) => site) : [],
     };
   };
 }

@@ -39,6 +39,8 @@ type WriteLog = {
 
 /** Live, a client may be answered before the sites have told of its write. */
 const endsKept = 2_000;
+/** A copy may arrive so long after the disk that it was made of is lost. */
+const copyUnderWayMs = 5_000;
 
 /** Starts before the first event. Events of one site come in order; those of several may interleave freely. */
 export function createWriteLog(): WriteLog {
@@ -59,6 +61,8 @@ export function createWriteLog(): WriteLog {
   let epoch = 0;
   /** Who says that it leads in that epoch: several, where sites decide among themselves. */
   const primaries = new Set<string>();
+  /** The only site that this generation has ever had: what the others still hold is of an older one, and of no use. */
+  let sole: string | undefined;
 
   const get = (op: string) => {
     const each = lives.get(op);
@@ -87,9 +91,7 @@ export function createWriteLog(): WriteLog {
     changed.add(key);
     const known = lifeOf(op, position.epoch);
     const write = known ?? begin(event);
-    // In a live run a site's last events may arrive after the report that its disk is lost: the writes
-    // in them are lost too.
-    if (event.atMs - event.errMs >= (burntMs.get(site) ?? Number.NEGATIVE_INFINITY)) write.holders.add(site);
+    if (!isBeforeBurning(event)) write.holders.add(site);
     // Who tells late of a system that is over does not bring back what the next one left out.
     if (write.era?.isOver !== true) write.discarded = false;
     if (kind === "append" && eras.onAppend(event)) leaveOut();
@@ -106,6 +108,30 @@ export function createWriteLog(): WriteLog {
       write.place = { epoch: position.epoch, lsn: position.lsn, generation: eras.of(position.epoch).number };
     meet(write, event);
     replace(write, event);
+  }
+
+  function onNote(event: EventOf<"note">): void {
+    const { site, holds, begins } = event;
+    if (holds === undefined) return;
+    if (begins !== undefined) {
+      eras.onBegun(begins, holds);
+      leaveOut();
+    }
+    if (isBeforeBurning(event)) return;
+    // After a lost disk a log counts its writes anew, so a vector may cover some that have long been gone.
+    const wasJustThere = (former: string) => (burntMs.get(former) ?? 0) > event.atMs - copyUnderWayMs;
+    for (const write of [...lives.values()].flat()) {
+      const { holders, formerHolders, absent, discarded, shadow } = write;
+      if (holders.has(site) || absent || discarded || !covers(holds, shadow)) continue;
+      if (holders.size === 0 && !formerHolders.some(wasJustThere)) continue;
+      holders.add(site);
+      changed.add(write.key);
+    }
+  }
+
+  /** In a live run a site's last events may arrive after the report that its disk is lost: what they tell of is lost too. */
+  function isBeforeBurning({ site, atMs, errMs }: TraceEvent): boolean {
+    return atMs - errMs < (burntMs.get(site) ?? Number.NEGATIVE_INFINITY);
   }
 
   /** Not every site tells of all that it gives up: a quorum names its last versions only, and a spare names none. */
@@ -189,6 +215,7 @@ export function createWriteLog(): WriteLog {
     const before = eras.now();
     eras.onView(event);
     if (eras.now() !== before) beginWith(event.seed, before.number);
+    if (event.members.some((member) => member !== sole)) sole = undefined;
     reach(event.epoch);
     changed = new Set(byKey.keys());
   }
@@ -196,6 +223,7 @@ export function createWriteLog(): WriteLog {
   /** A generation begins with its seed's log, also where another site had claimed a later reign without those writes. */
   function beginWith(seed: string | undefined, after: number): void {
     begunAt.clear();
+    sole = seed;
     for (const write of [...lives.values()].flat()) {
       if (seed === undefined || write.place?.generation !== after || !write.holders.has(seed)) continue;
       write.absent = false;
@@ -246,8 +274,9 @@ export function createWriteLog(): WriteLog {
   function loseDisk(site: string, atMs: number): void {
     burntMs.set(site, atMs);
     for (const write of [...lives.values()].flat()) {
-      const isTouched = takeFrom(site, write);
-      if (write.beatenAt.delete(site) || isTouched) changed.add(write.key);
+      const isTouched = takeFrom(site, write) || site === sole;
+      if (site === sole) write.holders.clear();
+      if (isTouched) changed.add(write.key);
     }
   }
 
@@ -259,6 +288,7 @@ export function createWriteLog(): WriteLog {
       else if (event.kind === "discard") onDiscard(event);
       else if (event.kind === "view") onView(event);
       else if (event.kind === "role") onReign(event);
+      else if (event.kind === "note") onNote(event);
       else if (event.kind === "fault" && isDiskLoss(event)) loseDisk(siteOf(event.fields) ?? "", event.atMs);
     },
     get,

@@ -43,7 +43,7 @@ export type Write = {
   beatenMs: number | null;
   /** Versions that a site showed instead of it when the two met there. */
   readonly yieldedTo: Set<string>;
-  /** By the sites that show another write in place of it, as things stand: that one. */
+  /** By the sites that show another write in place of it, or did when their disk was lost: that one. */
   readonly beatenAt: Map<string, string>;
   /** Sites that have it on a disk that was not lost since. */
   readonly holders: Set<string>;
