@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { createJudge } from "../../lib/history/writes/judge";
+import type { TraceEvent } from "../../lib/protocol/trace";
 import { planOf } from "../../lib/scenario/plan";
 import type { ScenarioInput } from "../../lib/scenario/schema";
 import { runPlan } from "../../lib/sim/run";
@@ -21,6 +22,12 @@ function chain(seed: number, faults: readonly FaultKind[], work: Pick<Traffic, "
   return runPlan(plan.value, { detail: "outline", checks: [] });
 }
 
+function wallAfter(events: readonly TraceEvent[]) {
+  const wall = createJudge();
+  for (const event of events) wall.add(event);
+  return wall;
+}
+
 const additions = (seed: number) => chain(seed, machines, { mix: { add: 1 } });
 
 /** The votes end before the switches and the faults do. */
@@ -38,8 +45,7 @@ test.each([
   const { report, events } = additions(seed);
   const left = Object.values(report.final).find(({ role }) => role === "primary")?.keys.k as unknown[];
   const gone = report.ops.filter(({ status, arg }) => status === "ok" && !left.includes(arg));
-  const wall = createJudge();
-  for (const event of events) wall.add(event);
+  const wall = wallAfter(events);
   const named = wall.lost().map(({ op }) => op);
   expect(gone.length).toBeGreaterThan(0);
   expect(named.sort()).toEqual(gone.map(({ id }) => id).sort());
@@ -58,8 +64,7 @@ function votesGone(preset: string, timeline: Timeline) {
   });
   if (!plan.ok) throw new Error(plan.error.expected);
   const { report, events } = runPlan(plan.value, { detail: "outline", checks: [] });
-  const wall = createJudge();
-  for (const event of events) wall.add(event);
+  const wall = wallAfter(events);
   const counted = Math.max(...Object.values(report.final).map(({ keys }) => Number(keys.k ?? 0)));
   const gone = report.ops.filter(({ status }) => status === "ok").length - counted;
   return { gone, wall: wall.counts().lostWrites, report: report.metrics.lostWrites };
@@ -110,12 +115,11 @@ test("where nobody may lead after a lost disk, what the copies hold is not lost"
 
 test.each([
   ["a sibling was read by a write that never reached the seed", 973],
-  ["a copy brings along which writes had been beaten", 1397],
+  ["every disk on which writes had been beaten is lost", 1397],
   ["a seed that has lost its disk begins the generation once more", 1945],
 ])("wall and report count the votes that are gone, though %s (chain %i)", (_, seed) => {
   const { report, events } = switchedVotes(seed);
-  const wall = createJudge();
-  for (const event of events) wall.add(event);
+  const wall = wallAfter(events);
   const counted = Number(Object.values(report.final).find(({ role }) => role === "primary")?.keys.k);
   const { lostWrites, unknownOps } = report.metrics;
   // A vote without an answer may have been counted.

@@ -68,6 +68,7 @@ export function createWriteLog(): WriteLog {
     const each = lives.get(op);
     return each === undefined ? undefined : keptOf(each);
   };
+  const everyLife = () => [...lives.values()].flat();
   const latest = (op: string | null) => (op === null ? undefined : lives.get(op)?.at(-1));
   const lifeOf = (op: string, of: number) =>
     lives.get(op)?.find((write) => write.era !== null || write.epoch === of);
@@ -120,7 +121,7 @@ export function createWriteLog(): WriteLog {
     if (isBeforeBurning(event)) return;
     // After a lost disk a log counts its writes anew, so a vector may cover some that have long been gone.
     const wasJustThere = (former: string) => (burntMs.get(former) ?? 0) > event.atMs - copyUnderWayMs;
-    for (const write of [...lives.values()].flat()) {
+    for (const write of everyLife()) {
       const { holders, formerHolders, absent, discarded, shadow } = write;
       if (holders.has(site) || absent || discarded || !covers(holds, shadow)) continue;
       if (holders.size === 0 && !formerHolders.some(wasJustThere)) continue;
@@ -136,8 +137,7 @@ export function createWriteLog(): WriteLog {
 
   /** Not every site tells of all that it gives up: a quorum names its last versions only, and a spare names none. */
   function leaveOut(): void {
-    for (const write of [...lives.values()].flat())
-      write.absent ||= eras.isLeftOut(write.epoch, write.shadow);
+    for (const write of everyLife()) write.absent ||= eras.isLeftOut(write.epoch, write.shadow);
     changed = new Set(byKey.keys());
   }
 
@@ -224,7 +224,7 @@ export function createWriteLog(): WriteLog {
   function beginWith(seed: string | undefined, after: number): void {
     begunAt.clear();
     sole = seed;
-    for (const write of [...lives.values()].flat()) {
+    for (const write of everyLife()) {
       if (seed === undefined || write.place?.generation !== after || !write.holders.has(seed)) continue;
       write.absent = false;
       write.discarded = false;
@@ -244,7 +244,7 @@ export function createWriteLog(): WriteLog {
     if (end.epoch < ofReign && end.lsn >= (begunAt.get(ofReign)?.lsn ?? 0)) begunAt.set(ofReign, end);
     const isLatest = ofReign >= epoch;
     if (isLatest) primaries.add(site);
-    for (const write of [...lives.values()].flat()) {
+    for (const write of everyLife()) {
       if (write.place?.generation !== eras.now().number) continue;
       const isBeyond = !isWithin(write.place, end);
       // Its own log ends before this write: a crash took it before it was durable.
@@ -273,7 +273,7 @@ export function createWriteLog(): WriteLog {
 
   function loseDisk(site: string, atMs: number): void {
     burntMs.set(site, atMs);
-    for (const write of [...lives.values()].flat()) {
+    for (const write of everyLife()) {
       const isTouched = takeFrom(site, write) || site === sole;
       if (site === sole) write.holders.clear();
       if (isTouched) changed.add(write.key);
