@@ -8,8 +8,8 @@ const sizes = [2, 5, 12] as const;
 /** Each size is tried for so long, and three times at least. */
 const spanMs = 30_000;
 const leastTries = 3;
-/** Longer than this and the mesh counts as wedged. */
-const patienceMs = 30_000;
+/** Longer than this and the mesh counts as wedged: a whole one takes a fifth of a second a tab at most. */
+const patienceMs = (size: number) => 1_000 * size;
 
 type MeshWindow = {
   bench: { join: (n: number, size: number) => Promise<number> };
@@ -49,7 +49,7 @@ async function oneTry(
   const beganAt = Date.now();
   const joined = Promise.all(tabs.map((tab, n) => joiner.join(tab, n, size, run)));
   joined.catch(() => {});
-  const gaveUp = new Promise<null>((resolve) => setTimeout(() => resolve(null), patienceMs).unref());
+  const gaveUp = new Promise<null>((resolve) => setTimeout(() => resolve(null), patienceMs(size)).unref());
   const times = await Promise.race([joined, gaveUp]);
   await context.close();
   return times === null ? null : Math.max(...times) - beganAt;
@@ -79,7 +79,7 @@ export async function benchMesh(): Promise<void> {
         ratio: ratio(mine, theirs),
         peer: peer("y-webrtc"),
         n: times.ours.length,
-        notes: `baseline: stock; wedged for ${patienceMs} ms: ours ${wedged(times.ours)}, stock ${wedged(times.stock)}`,
+        notes: `baseline: stock; wedged for ${patienceMs(size)} ms: ours ${wedged(times.ours)}, stock ${wedged(times.stock)}`,
       });
     }
   } finally {

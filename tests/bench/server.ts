@@ -26,6 +26,8 @@ const school = { labs: 25, seatsPerLab: 40, measureMs: 20_000 };
 const cutClass = { labs: 1, seatsPerLab: 40, preset: "yjs", measureMs: 10_000 };
 /** Operations a second that the world's clients ask of each lab. */
 const trafficPerSec = 4;
+/** As `npm start` runs the server; the baseline gets as much room for its garbage. */
+const nodeOptions = "--max-semi-space-size=64";
 
 type School = {
   readonly labs: readonly Created[];
@@ -82,7 +84,7 @@ export async function benchCutClass(): Promise<void> {
 async function withServer<T>(work: (server: At) => Promise<T>): Promise<T> {
   const server = await startLabServer({
     ...{ HOST: "127.0.0.1", LABS_PER_HOUR: "1000" },
-    NODE_OPTIONS: "--max-semi-space-size=64",
+    NODE_OPTIONS: nodeOptions,
   });
   try {
     return await work(server);
@@ -120,7 +122,7 @@ export async function fill(
 
 async function loadBare(tickets: readonly Ticket[], like: Load): Promise<Load> {
   const news = [like.news / like.seconds / tickets.length, Math.round(like.newsBytes / like.news)];
-  const bare = spawn(process.execPath, ["--import", "tsx", bareScript, ...news.map(String)], {
+  const bare = spawn(process.execPath, [nodeOptions, "--import", "tsx", bareScript, ...news.map(String)], {
     stdio: ["ignore", "pipe", "inherit"],
   });
   const [port] = await once(bare.stdout, "data");

@@ -140,6 +140,8 @@ export async function openTab(
 
   const far = relayed(site, pod);
   let frames = 0;
+  /** Less than a frame a second, and not from all tabs in the same second. */
+  let owed = Math.random();
 
   /** With whom it has no direct path it speaks through the server. */
   function speakTo(to: string, bytes: Uint8Array): void {
@@ -149,7 +151,8 @@ export async function openTab(
 
   /** To each a question and an answer in so many seconds. */
   function keepCompany(): void {
-    for (let n = 0; n < (2 * far.length) / relayedBeats; n += 1) {
+    owed += (2 * far.length) / relayedBeats;
+    for (; owed >= 1; owed -= 1) {
       frames += 1;
       speakTo(far[frames % far.length] ?? "", probe);
     }
