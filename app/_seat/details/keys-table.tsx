@@ -23,8 +23,10 @@ export function KeysTable({
   return (
     <Section plain title="Keys" aside={all.length > first ? `${all.length} keys` : "written by"}>
       {all.length === 0 && <p className="text-muted">{"This city holds nothing yet."}</p>}
-      <table className="w-full table-fixed text-left text-base wide:text-[1.125rem]">
-        <caption className="sr-only">Key, value, and whose write it is</caption>
+      <table
+        aria-label="Key, value, and whose write it is"
+        className="w-full table-fixed text-left text-base wide:text-[1.125rem]"
+      >
         <tbody>
           {shown.map(([key, state]) => (
             <tr key={key} className="border-t border-line align-baseline first:border-t-0">
@@ -34,7 +36,7 @@ export function KeysTable({
               <td className="py-1 pr-2 font-semibold break-words">
                 <Value {...{ state, nameOf }} />
               </td>
-              <td className="w-2/7 py-1 text-right text-note break-words text-muted">
+              <td className="w-2/5 py-1 text-right text-note break-words text-muted">
                 {state.version === null
                   ? "nobody"
                   : inWords(state.version, nameOf).replace(/ (?=\d+$)/, "\u00a0")}
