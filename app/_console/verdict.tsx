@@ -1,5 +1,6 @@
 "use client";
 import { useState } from "react";
+import { whyAllWait } from "@/lib/picture/hints";
 import { siteCondition } from "@/lib/protocol/faults";
 import type { LabPicture, PodPicture, SitePicture } from "@/lib/protocol/lab/picture";
 import { riftHeadline } from "../_screen/words";
@@ -41,6 +42,8 @@ function sentence({ lab, pod, server, latest }: VerdictProps): string {
   // A step of the lesson is told by the run of show.
   const isTold = latest !== undefined && latest.text !== "";
   if (isTold && latest.state === "pending") return `${latest.text}…`;
+  const stuck = pod === null ? null : whyAllWait(pod);
+  if (stuck !== null) return stuck;
   if (isTold) return [latest.follows ?? `${latest.text}.`, latest.note].filter(Boolean).join(" ");
   if (lab.lesson?.isOver === true) return "Everybody can take the report home.";
   if (pod === null) return "Cities light up as people join.";

@@ -17,7 +17,7 @@ import {
   restartCounts,
 } from "./detector";
 import { whyNot } from "./eligible";
-import { replaceSeed } from "./generation";
+import { replaceSeed, sowAgain } from "./generation";
 import { answerBeat, endLease, onFenced } from "./lease";
 import { epochStep, observe, waitingForClaim } from "./observe";
 import { isReigning, type Member, memberOf, type PodState, type Turn } from "./pod";
@@ -100,6 +100,7 @@ function handle(turn: Turn, input: CoordinatorInput): void {
 /** After every input: whatever has become due. */
 function settle(turn: Turn): void {
   if (progress(turn)) return;
+  sowAgain(turn);
   const { cluster } = turn.pod.view;
   if (hasNoLog(cluster)) replaceSeed(turn);
   else if (isDecidedBySites(cluster)) observe(turn);

@@ -1,5 +1,5 @@
 import type { Cluster } from "../protocol/cluster";
-import { hasNoLog, isCertified, isDecidedBySites, votersOf } from "../protocol/deciders";
+import { hasNoLog, isCertified, isDecidedBySites, isReadOnly, votersOf } from "../protocol/deciders";
 import type { View } from "../protocol/view";
 import { cityOf } from "../protocol/words";
 import { eligible, furthestAhead, whyNobody } from "./eligible";
@@ -27,9 +27,6 @@ export function changeKind(
     issue(turn, { phase: "serving" }, `The change is given up: ${whyNoSeed(pod)}`);
     return;
   }
-  const many = hasNoLog(cluster);
-  pod.reign = many ? null : { primary: seed.site, incarnation: seed.incarnation, diskLost: false };
-  const isLed = !many && !isDecidedBySites(cluster);
   const city = cityOf(seed.site);
   const unsettled = isMajoritys(pod.view.cluster)
     ? "of a majority of the sites its log reaches furthest"
@@ -37,17 +34,43 @@ export function changeKind(
   const isEverybodyHeard = viewMembers(pod).every(({ status }) => status === "alive");
   const agreed = isEverybodyHeard ? "all sites agreed" : "all sites that answer agreed";
   const caveat = settled ? agreed : unsettled;
-  beginGeneration(
-    turn,
-    {
-      cluster,
-      change: { above: highestEpoch(pod), words },
-      members: cluster.mode === "single" ? [seed.site] : pod.members.slice(),
-      primary: isLed ? seed.site : null,
-      seed: seed.site,
-    },
-    `${words}, with the data of ${city}: ${caveat}.`,
+  const members = cluster.mode === "single" ? [seed.site] : pod.members.slice();
+  const change = { cluster, members, change: { above: highestEpoch(pod), words } };
+  sow(turn, seed, change, `${words}, with the data of ${city}: ${caveat}.`);
+}
+
+/**
+ * Where the seed has lost its disk before anybody had its copy, the others still hold what was before the change: a
+ * further generation begins with that. Only once every site has said that it waits, for one that is not heard may have
+ * the copy, and writes on top of it.
+ */
+export function sowAgain(turn: Turn): void {
+  const { pod } = turn;
+  const { seed, generation, cluster } = pod.view;
+  const isWaiting = ({ status, report }: Member) =>
+    status === "alive" && report?.role === "rebuilding" && report.generation < generation;
+  if (seed === null || !isWaiting(memberOf(pod, seed))) return;
+  const present = viewMembers(pod).filter(({ status }) => status !== "empty");
+  if (!present.every((member) => isWaiting(member) && hasObeyed(member, pod.view.number))) return;
+  const holders = present.filter(
+    ({ site, report }) => site !== seed && !isReadOnly(site, pod.view) && (report?.position.lsn ?? 0) > 0,
   );
+  const newest = Math.max(...holders.map(({ report }) => report?.generation ?? 0));
+  const next = furthestAhead(
+    pod,
+    holders.filter(({ report }) => report?.generation === newest),
+  );
+  if (next === null) return;
+  const loss = `${cityOf(seed)} lost its disk before anybody had its copy`;
+  sow(turn, next, { cluster }, `${loss}: the cluster goes on with the data of ${cityOf(next.site)}.`);
+}
+
+/** The seed leads too, where the coordinator says who does. */
+function sow(turn: Turn, seed: Member, change: Partial<View> & Pick<View, "cluster">, reason: string): void {
+  const many = hasNoLog(change.cluster);
+  turn.pod.reign = many ? null : { primary: seed.site, incarnation: seed.incarnation, diskLost: false };
+  const isLed = !many && !isDecidedBySites(change.cluster);
+  beginGeneration(turn, { ...change, primary: isLed ? seed.site : null, seed: seed.site }, reason);
 }
 
 /** Everybody starts empty; a primary that is there keeps the reign. */

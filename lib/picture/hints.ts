@@ -1,6 +1,7 @@
 import { partsOf } from "../faults/sides";
 import { type FaultState, isSevered } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
+import type { SitePicture } from "../protocol/lab/picture";
 import type { View } from "../protocol/view";
 
 /** Sentences shown at most; the first cuts are as good as all. */
@@ -31,6 +32,23 @@ export function hintsFor(
       if (hints.length >= hintsMax) return hints;
     }
   return hints;
+}
+
+/**
+ * After a change of system every site copies the seed (C62). Where all that are here wait for that copy, it never comes
+ * by itself, and somebody has to be told what helps.
+ */
+export function whyAllWait(pod: {
+  readonly view: Pick<View, "seed">;
+  readonly sites: readonly Pick<SitePicture, "id" | "city" | "status" | "role">[];
+}): string | null {
+  const seed = pod.sites.find(({ id }) => id === pod.view.seed);
+  const here = pod.sites.filter(({ status }) => !["dead", "asleep", "empty"].includes(status));
+  if (seed === undefined || here.length === 0 || here.some(({ role }) => role !== "rebuilding")) return null;
+  const help = here.includes(seed)
+    ? "has lost its data. Bring back whoever is missing"
+    : "is gone. Bring it back";
+  return `Everybody waits for a copy from ${seed.city}, which ${help}, or empty every city.`;
 }
 
 function aroundHint(

@@ -264,6 +264,26 @@ test("what a city saved while the others changed system without it is counted as
   await expect(scene.console.locator("body")).not.toContainText("contradicts");
 });
 
+test("a change of system outlives the disk of the only city that has its data yet", async ({ context }) => {
+  const scene = await begin(context, "postgres-async", 3);
+  for (const tab of scene.tabs) await until(tab, "has everything", ({ keys }) => "kept" in keys);
+  const seed = await primaryOf(scene.tabs);
+  const others = scene.tabs.filter((tab) => tab !== seed);
+  await command(server, scene.lab, {
+    do: "partition",
+    groups: [[seed.site], others.map(({ site }) => site)],
+  });
+  await command(server, scene.lab, { do: "configure", cluster: { preset: "yjs" } });
+  for (const tab of others) await until(tab, "waits for its copy", ({ role }) => role === "rebuilding");
+  await command(server, scene.lab, { do: "crash", site: seed.site, disk: "lost" });
+  await command(server, scene.lab, { do: "heal" });
+  await expect(scene.console.locator("body")).toContainText("which is gone. Bring it back");
+  await command(server, scene.lab, { do: "restart", site: seed.site });
+  await putUntilOk(seed, "after", 1);
+  for (const tab of scene.tabs) await until(tab, "has both", ({ keys }) => "kept" in keys && "after" in keys);
+  await expect(scene.console.locator("body")).toContainText(/(?<!\d)0\s*lost/);
+});
+
 test("a city that had crashed is emptied with the others, and runs again", async ({ context }) => {
   const scene = await begin(context, "postgres-async", 2);
   const crashed = await primaryOf(scene.tabs);

@@ -3,21 +3,28 @@ import { createJudge } from "../../lib/history/writes/judge";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { planOf } from "../../lib/scenario/plan";
 import type { ScenarioInput } from "../../lib/scenario/schema";
-import { runPlan } from "../../lib/sim/run";
+import { type Run, runPlan } from "../../lib/sim/run";
 import { machines, network } from "../../lib/tools/invariants";
 import type { FaultKind } from "../../lib/tools/swarm/faults";
 import { switchScenario } from "./switches";
 
 type Traffic = NonNullable<ScenarioInput["traffic"]>[number];
+type Timeline = NonNullable<ScenarioInput["timeline"]>;
 
 /** A chain of switches in which everybody does one thing to one key, so its last value says what is gone. */
-function chain(seed: number, faults: readonly FaultKind[], work: Pick<Traffic, "mix" | "toMs">) {
+function chain(
+  seed: number,
+  faults: readonly FaultKind[],
+  work: Pick<Traffic, "mix" | "toMs">,
+  more: Timeline = [],
+) {
   const scenario = switchScenario(seed, [...network, ...faults], ({ name }) => name !== "couchdb");
   const traffic = (scenario.traffic ?? []).map((each) => ({
     ...{ ...each, everyMs: Math.max(400.013, each.everyMs) },
     ...{ ...work, keys: ["k"] },
   }));
-  const plan = planOf({ ...scenario, traffic, settleMs: 90_000 });
+  const timeline = [...(scenario.timeline ?? []), ...more];
+  const plan = planOf({ ...scenario, traffic, timeline, settleMs: 90_000 });
   if (!plan.ok) throw new Error(plan.error.expected);
   return runPlan(plan.value, { detail: "outline", checks: [] });
 }
@@ -30,10 +37,11 @@ function wallAfter(events: readonly TraceEvent[]) {
 
 const additions = (seed: number) => chain(seed, machines, { mix: { add: 1 } });
 
+const mishaps = ["crash", "pause", "lost-disk", "promote", "slow-apply"] as const;
+
 /** The votes end before the switches and the faults do. */
 function switchedVotes(seed: number) {
-  const faults = ["crash", "pause", "lost-disk", "promote", "slow-apply"] as const;
-  return chain(seed, faults, { mix: { increment: 1 }, toMs: 3000 + (seed % 10) * 1000 });
+  return chain(seed, mishaps, { mix: { increment: 1 }, toMs: 3000 + (seed % 10) * 1000 });
 }
 
 test.each([
@@ -51,8 +59,6 @@ test.each([
   expect(named.sort()).toEqual(gone.map(({ id }) => id).sort());
   expect(report.metrics.lostWrites).toBe(gone.length);
 });
-
-type Timeline = NonNullable<ScenarioInput["timeline"]>;
 
 /** Three cities vote for three seconds and then only watch. What is gone by the counter, the wall and the report. */
 function votesGone(preset: string, timeline: Timeline) {
@@ -118,7 +124,29 @@ test.each([
   ["every disk on which writes had been beaten is lost", 1397],
   ["a seed that has lost its disk begins the generation once more", 1945],
 ])("wall and report count the votes that are gone, though %s (chain %i)", (_, seed) => {
-  const { report, events } = switchedVotes(seed);
+  expectCounted(switchedVotes(seed));
+});
+
+test.each([
+  ["whose reign had gone on without them", 144, "pune", 5978],
+  ["that lacked the last of a log", 234, "pune", 15_366],
+  ["that lacked another writer's", 366, "mumbai", 8767],
+])(
+  "[C69] votes that the second seed brings are not lost with a first %s (chain %i)",
+  (_, seed, site, atMs) => {
+    const accident: Timeline = [
+      { atMs, do: "crash", site, disk: "lost" },
+      { atMs: atMs + 800, do: "restart", site },
+    ];
+    const run = chain(seed, mishaps, { mix: { increment: 1 } }, accident);
+    expect(run.events.some((event) => event.kind === "view" && /before anybody had/.test(event.reason))).toBe(
+      true,
+    );
+    expectCounted(run);
+  },
+);
+
+function expectCounted({ report, events }: Run): void {
   const wall = wallAfter(events);
   const counted = Number(Object.values(report.final).find(({ role }) => role === "primary")?.keys.k);
   const { lostWrites, unknownOps } = report.metrics;
@@ -126,4 +154,4 @@ test.each([
   expect(counted + lostWrites - report.ledger.ackedWrites).toBeGreaterThanOrEqual(0);
   expect(counted + lostWrites - report.ledger.ackedWrites).toBeLessThanOrEqual(unknownOps);
   expect(wall.counts().lostWrites).toBe(lostWrites);
-});
+}

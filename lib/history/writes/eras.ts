@@ -19,6 +19,8 @@ type Generation = {
   readonly fromEpoch: number;
   /** It began with the data of one site, and not empty. */
   readonly isSeeded: boolean;
+  /** Its seed lost it before anybody had a copy, and the next one began with what was before it (C69). */
+  isAbandoned: boolean;
   era: Era | null;
   /** The writes that it began with: as its seed tells, or else what the author of its first write had seen. */
   takenOver: Vector | null;
@@ -28,6 +30,8 @@ type Generation = {
 type Eras = {
   readonly onView: (view: EventOf<"view">) => void;
   readonly now: () => Generation;
+  /** The one with whose data the present one began. */
+  readonly source: () => Generation | undefined;
   /** That of a write: a site that is cut off goes on in the old one, and live any site may tell of it late. */
   readonly of: (epoch: number) => Generation;
   /** A seed tells what it has begun a generation with. */
@@ -40,16 +44,25 @@ type Eras = {
 
 const generationsKept = 100;
 
+function generationOf(number: number, fromEpoch: number, isSeeded: boolean): Generation {
+  return { number, fromEpoch, isSeeded, isAbandoned: false, era: null, takenOver: null };
+}
+
 /** Starts before the first view. */
 export function createEras(): Eras {
-  let now: Generation = { number: 0, fromEpoch: 0, isSeeded: false, era: null, takenOver: null };
+  let now = generationOf(0, 0, false);
   let past: readonly Generation[] = [];
+  let wasServing = false;
+  const source = () => past.findLast(({ isAbandoned }) => !isAbandoned);
   const of = (epoch: number) =>
     epoch >= now.fromEpoch ? now : (past.findLast(({ fromEpoch }) => fromEpoch <= epoch) ?? now);
   return {
     onView(view) {
       const { mode, merge: rule, generation: number = now.number } = view;
       const { era } = now;
+      // An orderly change drains first.
+      const isSownAgain = wasServing && now.isSeeded && view.seed !== undefined;
+      wasServing = view.phase === "serving";
       // A new generation begins with what the old rule showed; within one, another rule shows the same writes anew.
       const isSameData = number === now.number;
       if (era?.mode === mode && hasNoLog(view) && isSameData) {
@@ -58,18 +71,16 @@ export function createEras(): Eras {
       }
       if (era !== null) Object.assign(era, { isOver: true, seed: view.seed });
       if (!isSameData) {
+        now.isAbandoned = isSownAgain;
         past = [...past, now].slice(-generationsKept);
-        now = {
-          number,
-          fromEpoch: view.epoch,
-          isSeeded: view.seed !== undefined,
-          era: null,
-          takenOver: null,
-        };
+        now = generationOf(number, view.epoch, view.seed !== undefined);
+        const taken = source()?.era;
+        if (taken) taken.seed = view.seed;
       }
       now.era = hasNoLog(view) ? { mode, rule, isOver: false } : null;
     },
     now: () => now,
+    source,
     of,
     onBegun(generation, shadow) {
       const begun = [...past, now].find(({ number }) => number === generation);
@@ -84,8 +95,8 @@ export function createEras(): Eras {
     },
     isLeftOut(epoch, shadow) {
       if (epoch >= now.fromEpoch) return false;
-      for (const { fromEpoch, isSeeded, takenOver } of [...past, now]) {
-        if (fromEpoch <= epoch) continue;
+      for (const { fromEpoch, isSeeded, isAbandoned, takenOver } of [...past, now]) {
+        if (fromEpoch <= epoch || isAbandoned) continue;
         if (!isSeeded) return false;
         if (takenOver !== null && !covers(takenOver, shadow)) return true;
       }

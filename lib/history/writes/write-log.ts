@@ -214,18 +214,19 @@ export function createWriteLog(): WriteLog {
   function onView(event: EventOf<"view">): void {
     const before = eras.now();
     eras.onView(event);
-    if (eras.now() !== before) beginWith(event.seed, before.number);
+    if (eras.now() !== before) beginWith(event.seed);
     if (event.members.some((member) => member !== sole)) sole = undefined;
     reach(event.epoch);
     changed = new Set(byKey.keys());
   }
 
-  /** A generation begins with its seed's log, also where another site had claimed a later reign without those writes. */
-  function beginWith(seed: string | undefined, after: number): void {
+  /** A generation begins with what its seed holds, though a later reign or an abandoned generation went without it. */
+  function beginWith(seed: string | undefined): void {
     begunAt.clear();
     sole = seed;
+    const source = eras.source();
     for (const write of everyLife()) {
-      if (seed === undefined || write.place?.generation !== after || !write.holders.has(seed)) continue;
+      if (seed === undefined || eras.of(write.epoch) !== source || !write.holders.has(seed)) continue;
       write.absent = false;
       write.discarded = false;
     }

@@ -141,6 +141,23 @@ test("[C62] if everybody who could give the data goes away meanwhile, the change
   expect(views(pod).some(({ view }) => view.reason.startsWith("The change is given up: "))).toBe(true);
 });
 
+test("[C69] a seed that waits for a copy like all others gives way to the furthest of them, once", () => {
+  const pod = runningPod({ preset: "yjs" });
+  change(pod, { preset: "postgres-async" });
+  pod.run(100);
+  logs(pod, { mumbai: [0, 0], pune: [1, 3], delhi: [1, 5] });
+  const waits = (site: string) => Object.assign(pod.life(site), { role: "rebuilding", generation: 0 });
+  for (const site of ["mumbai", "pune"]) waits(site);
+  pod.run(1100);
+  expect(pod.view()).toMatchObject({ generation: 1, seed: "mumbai" });
+  waits("delhi");
+  pod.onView = (life, { seed }) => {
+    if (life.site === seed) Object.assign(life, { role: "primary", generation: null });
+  };
+  pod.run(5000);
+  expect(pod.view()).toMatchObject({ generation: 2, seed: "delhi", primary: "delhi" });
+});
+
 test("[C63] a reset begins a generation without a seed, and the primary stays", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   pod.life("mumbai").syncSet = [...pod.life("delhi").syncSet, pod.life("pune").site];

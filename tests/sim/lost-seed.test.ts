@@ -1,0 +1,93 @@
+import { describe, expect, test } from "vitest";
+import type { CoordinatorSnapshot } from "../../lib/coordinator/types";
+import { whyAllWait } from "../../lib/picture/hints";
+import { cityOf } from "../../lib/protocol/words";
+import { planOf } from "../../lib/scenario/plan";
+import type { ScenarioInput } from "../../lib/scenario/schema";
+import { runPlan } from "../../lib/sim/run";
+
+type Timeline = NonNullable<ScenarioInput["timeline"]>;
+
+const sites = ["mumbai", "pune", "london"];
+const [lookMs, helpMs, writeMs] = [25_000, 26_000, 55_000];
+
+function sayOf({ view, sites: beliefs }: CoordinatorSnapshot): string | null {
+  return whyAllWait({
+    view,
+    sites: beliefs.map((one) => ({ ...one, id: one.site, city: cityOf(one.site) })),
+  });
+}
+
+/** Mumbai seeds another system behind a cut, so that nobody has its copy when the accident comes. */
+function switched(from: string, to: string, accident: Timeline, { isEmptied = false } = {}) {
+  const put = (atMs: number, key: string) =>
+    ({ atMs, do: "op", session: key, site: "route", op: { f: "put", key, value: 1 } }) as const;
+  const timeline = [
+    put(2_000, "before"),
+    { atMs: 4_000, do: "partition", groups: [["mumbai"], ["pune", "london"]] },
+    { atMs: 4_000, do: "configure", cluster: { preset: to } },
+    { atMs: 9_000, do: "heal" },
+    ...accident,
+    put(writeMs, "after"),
+  ];
+  const plan = planOf({ name: to, seed: 1, durationMs: 60_000, sites, cluster: { preset: from }, timeline });
+  if (!plan.ok) throw new Error(plan.error.expected);
+  const said = new Map<number, string | null>();
+  const { report } = runPlan(plan.value, { detail: "outline", checks: [] }, ({ schedule, coordinator }) => {
+    for (let ms = 0; ms <= writeMs; ms += 100)
+      schedule.after(ms, () => said.set(ms, sayOf(coordinator.snapshot())));
+    if (isEmptied) schedule.after(helpMs, () => coordinator.input((mono) => ({ type: "reset", mono })));
+  });
+  const held = new Set(Object.values(report.final).flatMap(({ keys }) => Object.keys(keys)));
+  return { said, held: [...held].sort(), lost: report.metrics.lostWrites };
+}
+
+describe.each([
+  ["yjs", "postgres-async"],
+  ["yjs", "redis-sentinel"],
+  ["yjs", "etcd-raft"],
+  ["postgres-async", "yjs"],
+  ["cassandra-one", "galera"],
+  ["postgres-async", "cassandra-one"],
+])("[C62] from %s to %s", (from, to) => {
+  test("nothing is said of a seed that is well", () => {
+    const { said, held } = switched(from, to, []);
+    expect(new Set(said.values())).toEqual(new Set([null]));
+    expect(held).toEqual(["after", "before"]);
+  });
+
+  test("a seed that is gone is named, and bringing it back loses nothing", () => {
+    const { said, held } = switched(from, to, [
+      { atMs: 8_000, do: "crash", site: "mumbai" },
+      { atMs: helpMs, do: "restart", site: "mumbai" },
+    ]);
+    expect(said.get(lookMs)).toMatch(/from Mumbai, which is gone\. Bring it back/);
+    expect(said.get(writeMs)).toBeNull();
+    expect(held).toEqual(["after", "before"]);
+  });
+
+  const burn = (site: string): Timeline => [
+    { atMs: 8_000, do: "crash", site, disk: "lost" },
+    { atMs: 10_000, do: "restart", site },
+  ];
+
+  test("[C69] a seed that comes back without its disk is replaced, and the others' data goes on", () => {
+    const { said, held, lost } = switched(from, to, burn("mumbai"));
+    expect(said.get(lookMs)).toBeNull();
+    expect({ held, lost }).toEqual({ held: ["after", "before"], lost: 0 });
+  });
+
+  test("[C69] nobody replaces it while a site that may have its copy is not heard", () => {
+    const { said } = switched(from, to, [...burn("mumbai"), { atMs: 8_500, do: "crash", site: "london" }]);
+    expect(said.get(lookMs)).toMatch(/from Mumbai, which has lost its data/);
+  });
+
+  test("where no disk is left that is said, and the emptied pod takes writes", () => {
+    const { said, held } = switched(from, to, sites.flatMap(burn), { isEmptied: true });
+    expect(said.get(lookMs)).toMatch(
+      /from Mumbai, which has lost its data\. Bring back whoever is missing, or empty every city/,
+    );
+    expect(said.get(writeMs)).toBeNull();
+    expect(held).toEqual(["after"]);
+  });
+});
