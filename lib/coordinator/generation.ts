@@ -53,16 +53,17 @@ export function sowAgain(turn: Turn): void {
   const present = viewMembers(pod).filter(({ status }) => status !== "empty");
   if (!present.every((member) => isWaiting(member) && hasObeyed(member, pod.view.number))) return;
   const holders = present.filter(
-    ({ site, report }) => site !== seed && !isReadOnly(site, pod.view) && (report?.position.lsn ?? 0) > 0,
+    (one) => holdsDataOf(generation - 1, one) && !isReadOnly(one.site, pod.view),
   );
-  const newest = Math.max(...holders.map(({ report }) => report?.generation ?? 0));
-  const next = furthestAhead(
-    pod,
-    holders.filter(({ report }) => report?.generation === newest),
-  );
+  const next = furthestAhead(pod, holders);
   if (next === null) return;
   const loss = `${cityOf(seed)} lost its disk before anybody had its copy`;
   sow(turn, next, { cluster }, `${loss}: the cluster goes on with the data of ${cityOf(next.site)}.`);
+}
+
+/** A blank disk is at the start of the first generation; a later log begins at zero too, on top of its seed's data. */
+function holdsDataOf(generation: number, { report }: Member): boolean {
+  return report?.generation === generation && (generation > 0 || report.position.lsn > 0);
 }
 
 /** The seed leads too, where the coordinator says who does. */

@@ -65,7 +65,7 @@ export type Site = {
   generation: number;
   /** The epoch in which this life came to that generation: what was asked of it before was about other data. */
   generationSince: number;
-  /** True until this disk has held data of any generation: a blank site has nothing to seed others with. */
+  /** True until this disk has held data of any generation, and of a spare: it has nothing to seed others with. */
   blank: boolean;
   /** The highest epoch heard from the coordinator. */
   epochSeen: number;

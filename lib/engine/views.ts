@@ -86,6 +86,7 @@ function changeGeneration(shell: Shell, view: View): void {
 /** A spare outside the members holds nothing of the new generation; its disk is left as it is. */
 function forget(shell: Shell, view: View): void {
   shell.site.gates = [];
+  shell.site.blank = true;
   shell.mode = shell.createMode(modeKindOf(view.cluster));
 }
 

@@ -11,6 +11,11 @@ type Timeline = NonNullable<ScenarioInput["timeline"]>;
 const sites = ["mumbai", "pune", "london"];
 const [lookMs, helpMs, writeMs] = [25_000, 26_000, 55_000];
 
+const burn = (site: string): Timeline => [
+  { atMs: 8_000, do: "crash", site, disk: "lost" },
+  { atMs: 10_000, do: "restart", site },
+];
+
 function sayOf({ view, sites: beliefs }: CoordinatorSnapshot): string | null {
   return whyAllWait({
     view,
@@ -42,6 +47,23 @@ function switched(from: string, to: string, accident: Timeline, { isEmptied = fa
   return { said, held: [...held].sort(), lost: report.metrics.lostWrites };
 }
 
+test("[C69] a log that nobody has written to since the last change holds data all the same", () => {
+  const earlier: Timeline = [{ atMs: 2_500, do: "configure", cluster: { preset: "postgres-async" } }];
+  const { held, lost } = switched("yjs", "cassandra-one", [...earlier, ...burn("mumbai")]);
+  expect({ held, lost }).toEqual({ held: ["after", "before"], lost: 0 });
+});
+
+test("[C69] a former spare, which has let go of its data, seeds nobody with nothing", () => {
+  const accident: Timeline = [
+    { atMs: 8_000, do: "crash", site: "mumbai", disk: "lost" },
+    { atMs: 9_500, do: "configure", cluster: { preset: "postgres-async" } },
+    { atMs: 10_000, do: "restart", site: "mumbai" },
+  ];
+  const earlier: Timeline = [{ atMs: 2_500, do: "configure", cluster: { preset: "yjs" } }];
+  const { said } = switched("postgres-async", "single", [...earlier, ...accident]);
+  expect(said.get(lookMs)).toMatch(/which has lost its data/);
+});
+
 describe.each([
   ["yjs", "postgres-async"],
   ["yjs", "redis-sentinel"],
@@ -65,11 +87,6 @@ describe.each([
     expect(said.get(writeMs)).toBeNull();
     expect(held).toEqual(["after", "before"]);
   });
-
-  const burn = (site: string): Timeline => [
-    { atMs: 8_000, do: "crash", site, disk: "lost" },
-    { atMs: 10_000, do: "restart", site },
-  ];
 
   test("[C69] a seed that comes back without its disk is replaced, and the others' data goes on", () => {
     const { said, held, lost } = switched(from, to, burn("mumbai"));
