@@ -1,5 +1,6 @@
 import type { ActTask, LessonPicture } from "@/lib/protocol/lab/lesson";
 import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import { isHere } from "@/lib/protocol/view";
 import { LossMark } from "../_site/site-mark";
 
 /** Names shown before the rest is counted. */
@@ -17,10 +18,9 @@ export function RoomFoot({
 }) {
   const here =
     lab.cities.length > 0
-      ? lab.cities.filter(({ isHere, isBot }) => isHere && !isBot).length
-      : (pod?.sites.filter(({ status }) => status !== "empty" && status !== "dead" && status !== "asleep")
-          .length ?? 0);
-  const bots = lab.cities.filter(({ isHere, isBot }) => isHere && isBot).length;
+      ? lab.cities.filter((city) => city.isHere && !city.isBot).length
+      : (pod?.sites.filter(isHere).length ?? 0);
+  const bots = lab.cities.filter((city) => city.isHere && city.isBot).length;
   const act = lab.lesson?.act ?? null;
   const done = act === null ? null : doneWords(act);
   const quiet = lab.teacher === null || done === null ? [] : lab.teacher.quiet;

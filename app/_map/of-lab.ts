@@ -1,10 +1,9 @@
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { CityPicture } from "@/lib/protocol/lab/lesson";
 import type { PodPicture, SitePicture } from "@/lib/protocol/lab/picture";
+import { isHere } from "@/lib/protocol/view";
 import { siteSentence, siteStateIn } from "../_site/site-state";
 import type { MapCity, MapLink, MapSide } from "./parts";
-
-const gone: readonly SitePicture["status"][] = ["dead", "asleep", "empty"];
 
 type MapFacts = {
   readonly cities: readonly MapCity[];
@@ -73,8 +72,6 @@ export function leadersOf(pod: PodPicture): readonly string[] {
   if (pod.view.primary !== null) return [pod.view.primary];
   return pod.sites.filter(({ role, status }) => role === "primary" && status !== "empty").map(({ id }) => id);
 }
-
-export const isHere = ({ status }: SitePicture) => !gone.includes(status);
 
 function inLobby(city: CityPicture): MapCity {
   const { city: name, site, isBot } = city;

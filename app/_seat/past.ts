@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from "react";
 import type { SidePicture } from "@/lib/protocol/lab/lesson";
 import type { PodPicture } from "@/lib/protocol/lab/picture";
+import { isHere } from "@/lib/protocol/view";
 import type { RunningSeat } from "@/lib/session/view-model";
-import { isHere } from "../_map/of-lab";
 import type { NameOf } from "../_site/names";
 
 /** What a student's page remembers of an act, since the server's pictures show only the present. */

@@ -2,7 +2,7 @@ import { partsOf } from "../faults/sides";
 import { type FaultState, isSevered } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
 import type { SitePicture } from "../protocol/lab/picture";
-import type { View } from "../protocol/view";
+import { isHere, type View } from "../protocol/view";
 
 /** Sentences shown at most; the first cuts are as good as all. */
 const hintsMax = 6;
@@ -43,7 +43,7 @@ export function whyAllWait(pod: {
   readonly sites: readonly Pick<SitePicture, "id" | "city" | "status" | "role">[];
 }): string | null {
   const seed = pod.sites.find(({ id }) => id === pod.view.seed);
-  const here = pod.sites.filter(({ status }) => !["dead", "asleep", "empty"].includes(status));
+  const here = pod.sites.filter(isHere);
   if (seed === undefined || here.length === 0 || here.some(({ role }) => role !== "rebuilding")) return null;
   const help = here.includes(seed)
     ? "has lost its data. Bring back whoever is missing"

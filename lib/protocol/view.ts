@@ -15,6 +15,11 @@ export const statusSchema = z.enum([
 ]);
 export type Status = z.infer<typeof statusSchema>;
 
+/** True for a site that runs, as far as anybody knows: also one that is suspect or cut off. */
+export function isHere({ status }: { readonly status: Status }): boolean {
+  return status !== "dead" && status !== "asleep" && status !== "empty";
+}
+
 export const roleSchema = z.enum(["primary", "replica", "candidate", "fenced", "rebuilding"]);
 export type Role = z.infer<typeof roleSchema>;
 
