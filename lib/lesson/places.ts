@@ -67,9 +67,19 @@ function smallerSide(
       deciding,
     ),
   );
-  return (
-    ends.find(isFit) ?? half(around(sites, leader, watched, leaderIn === "many" ? "far" : "near"), deciding)
-  );
+  const most = sites.length >> 1;
+  const fit = [
+    ...ends.filter(isFit),
+    half(around(sites, leader, watched, leaderIn === "many" ? "far" : "near"), deciding),
+  ];
+  const [first = []] = fit;
+  return fit.find((few) => few.length <= most) ?? trimmed(first, deciding, most);
+}
+
+/** Where those who decide lie so that every line leaves most of the class with the few, the last learners change sides. */
+function trimmed(few: readonly SiteId[], deciding: readonly SiteId[], most: number): readonly SiteId[] {
+  const leaving = few.filter((site) => !deciding.includes(site)).slice(most - few.length);
+  return few.filter((site) => !leaving.includes(site));
 }
 
 /** The first half of a row of cities: of those who decide exactly, and of all as nearly as that allows. */

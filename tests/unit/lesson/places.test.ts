@@ -56,6 +56,23 @@ test("where some only learn, the votes are split in two, and whoever falls with 
   }
 });
 
+test("the smaller side is the smaller one in the room too, wherever those who vote happen to lie", () => {
+  const etcd = resolveCluster({ preset: "etcd-raft", raft: { voters: 5 } });
+  if (!etcd.ok) throw new Error(etcd.error.expected);
+  for (const size of [6, 7, 15, 24, 40]) {
+    const all = sitesOf(size);
+    for (const [first, { site: leader }] of all.entries()) {
+      const sites = [...all.slice(first), ...all.slice(0, first)];
+      for (const leaderIn of ["few", "many"] as const) {
+        const { $few } = placesOf(sites, { leader, leaderIn, cluster: etcd.value, chance: "act 1" });
+        expect($few.length).toBeLessThanOrEqual(size / 2);
+        expect(sites.slice(0, 5).filter(({ site }) => $few.includes(site))).toHaveLength(2);
+        expect($few.includes(leader)).toBe(leaderIn === "few");
+      }
+    }
+  }
+});
+
 test("one line of an act is done to every city that it is about", () => {
   const places = placesIn(3, { leader: "mumbai" as SiteId });
   const said = (verb: object) => performed({ afterMs: 0, ...verb } as BreakVerb, places);
