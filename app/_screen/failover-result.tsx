@@ -157,6 +157,7 @@ function Expected({
   if (result?.isTooShort === true)
     return <p className="min-w-0 flex-1 text-muted">Stopped too early to tell who was right.</p>;
   if (expected === null || answers === undefined) return null;
+  if (expected.every((count) => count === 0)) return <Truth answer={answers[result?.truth ?? -1]} />;
   const largest = Math.max(1, ...expected);
   const isFull = answers.length > 3;
   const look = isWide
@@ -199,6 +200,19 @@ function Expected({
           );
         })}
       </ul>
+    </section>
+  );
+}
+
+/** Where nobody has answered, as in a rehearsal with bots, there is nobody to count. */
+function Truth({ answer }: { readonly answer: string | undefined }) {
+  if (answer === undefined) return null;
+  return (
+    <section className="min-w-0 flex-1">
+      <h2 className="mb-4 text-muted">The answer</h2>
+      <p className="text-[3.5rem] leading-[1.1] font-strong">
+        <OwnWords>{answer}</OwnWords>
+      </p>
     </section>
   );
 }

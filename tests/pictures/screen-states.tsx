@@ -157,6 +157,10 @@ const labs: Readonly<Record<string, LabPicture>> = {
       aPod([aSite("london" as SiteId, { role: "primary" }), ...copies.filter(({ id }) => id !== "london")]),
     ],
   }),
+  "screen-failover-unanswered": aLab({
+    lesson: aLesson(1, { step: "explain", question }, [{}, { ...results[1], expected: [0, 0, 0] }]),
+    pods: [aPod([leader, ...copies])],
+  }),
   "screen-failover-nothing-lost": aLab({
     lesson: aLesson(2, { step: "explain", question }, [
       {},

@@ -37,3 +37,9 @@ test("where a later total replaced another, receipt and report say what would ha
   expect(await textOf("seat-lost-with-the-leader")).not.toContain("With a row per vote");
   expect((await textOf("report")).match(/With a row per vote/g)).toHaveLength(1);
 });
+
+test("where nobody has answered, the wall gives the answer and counts nobody", async () => {
+  const wall = await textOf("screen-failover-unanswered");
+  expect(wall).toContain("The answerNo, a few are lost");
+  expect(wall).not.toContain("were right");
+});
