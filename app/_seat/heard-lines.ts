@@ -30,7 +30,7 @@ export function heardLines(view: RunningSeat, { nameOf, cut, cutSince }: Hearing
   const told = writes.slice(0, cut === null || isAway || isGrid ? 1 : 2).reverse();
   const lines = told.map((line, i) => {
     const isApart = cut !== null && cutSince !== null && line.startedAt >= cutSince;
-    const more = isApart ? whoDoesNotKnow(line, cut) : countWords(line, writes);
+    const more = isApart ? whoDoesNotKnow(line, cut) : countWords(line, view);
     const only = onlyServer(view.podPicture);
     const heard = heardOf(line, { me: view.site, nameOf, only, more, task: view.act?.task ?? null });
     return i < told.length - 1 ? { ...heard, isEarlier: true } : heard;
@@ -60,17 +60,14 @@ const awayLine: HeardLine = {
 };
 
 /** "Your 3rd vote", as long as the page remembers them all. */
-function countWords(line: OpLine, writes: readonly OpLine[]): string | null {
-  if (line.op.f !== "increment" || writes.length >= opsRemembered) return null;
+function countWords(line: OpLine, { ops, hasAllOps }: RunningSeat): string | null {
+  if (line.op.f !== "increment" || !hasAllOps) return null;
   const { key } = line.op;
-  const saved = writes
-    .slice(writes.indexOf(line))
+  const saved = ops
+    .slice(ops.indexOf(line))
     .filter(({ op, outcome }) => op.f === "increment" && op.key === key && outcome?.status === "ok");
   return `Your ${ordinal(saved.length)} vote`;
 }
-
-/** The view keeps no more of a seat's operations than this. */
-const opsRemembered = 100;
 
 /**
  * Why a write was refused, in a few words; what is not here is told by its own sentence. What the real system

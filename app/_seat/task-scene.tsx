@@ -13,7 +13,7 @@ import { beforeWords, type Past, useBuzz, useSince } from "./past";
 import { CutBanner, StandTop } from "./stand-top";
 import { cutOf, type Standing, standingOf, toneOf } from "./standing";
 import { KeyBox, TaskControl } from "./tasks/task-control";
-import { taskParts, useTaskValue } from "./tasks/task-parts";
+import { countWords, taskParts, useTaskValue } from "./tasks/task-parts";
 import { isTooEarly } from "./tasks/too-early";
 
 /** The task, under whatever is the matter with the city. The control stays where it was. */
@@ -44,6 +44,9 @@ export function TaskScene({
   useBuzz(standing.is === "leads");
   const { say, middle, beside } = taskParts(view, task, shown, past.sides, nameOf);
   const judged = judgedAnswer(view);
+  // Neighbours on two sides of a cut compare their totals.
+  const count =
+    standing.is === "cut" && cut?.mine.canWrite && task.do === "vote" ? countWords(shown.value) : null;
   return (
     <Frame
       tone={toneOf(standing)}
@@ -70,6 +73,7 @@ export function TaskScene({
               before={beforeWords(past, view.podPicture, nameOf)}
               isTight={task.do !== "vote"}
             />
+            {count !== null && <Say>{count}</Say>}
             {(judged !== null || needsAsking(task, standing)) && (
               <Say className={cutOf(standing) === null ? "text-center wide:text-left" : ""}>
                 {judged ?? <OwnWords>{task.ask}</OwnWords>}

@@ -50,6 +50,8 @@ type SeatFacts = {
   readonly act: SeatAct | null;
   /** This seat's own operations, newest first, at most 100. `outcome.servedBy` is the city that saved it. */
   readonly ops: readonly OpLine[];
+  /** False where the seat may have run more in this act than `ops` has: too many, or before the page was loaded again. */
+  readonly hasAllOps: boolean;
   /** Writes of this seat that were saved and are gone, newest first. */
   readonly lost: readonly LostWrite[];
   /** Sentences about what this tab cannot do: no disk, a damaged journal, why the site stopped. */

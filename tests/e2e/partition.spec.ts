@@ -119,3 +119,31 @@ test("a refresh in the middle of a partition keeps the cut, the seat and the dat
     );
   }
 });
+
+test("in a cut each phone says what it counts, and a page that was loaded again calls no vote its first", async ({
+  context,
+  server,
+}) => {
+  const lab = await createLab(server, { preset: "yjs", sites: 2 });
+  const [one, other] = await openClass(context, server, lab, 2);
+  if (one === undefined || other === undefined) throw new Error("two tabs");
+  await meshed([one, other]);
+  const vote = ({ page }: typeof one) => page.getByRole("button", { name: "Vote", exact: true }).click();
+  await vote(one);
+  await expect(one.page.getByRole("status")).toContainText("Your 1st vote");
+  await until(other, "has the vote", ({ keys }) => keys.votes === 1);
+  await one.page.reload();
+  await vote(one);
+  await expect(one.page.getByRole("status")).toHaveText(/^Saved here in [\d.]+ m?s$/);
+  await until(other, "has both", ({ keys }) => keys.votes === 2);
+
+  await command(server, lab, { do: "partition", groups: [[one.site]] });
+  await vote(other);
+  for (const [{ page }, count] of [
+    [one, 2],
+    [other, 3],
+  ] as const) {
+    await expect(page.getByRole("heading", { level: 1 })).toContainText("You are cut off");
+    await expect(page.getByText(`You count ${count}.`)).toBeVisible();
+  }
+});

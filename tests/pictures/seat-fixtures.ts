@@ -170,7 +170,15 @@ function factsOf(id: SiteId, picture: LabPicture) {
       freshSeat: false,
     },
     ...{ server: "connected" as const, serverAwaySince: null, cannotWrite: null, picture },
-    ...{ podPicture: picture.pods[0] ?? null, act: null, ops: [], lost: [], notices: [], dropped: {} },
+    ...{
+      podPicture: picture.pods[0] ?? null,
+      act: null,
+      ops: [],
+      hasAllOps: true,
+      lost: [],
+      notices: [],
+      dropped: {},
+    },
   };
 }
 

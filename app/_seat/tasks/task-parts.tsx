@@ -42,6 +42,11 @@ function whoDecides({ podPicture, site }: RunningSeat): string {
     : `${few} other cities decide. You learn from them. `;
 }
 
+/** The total of the votes in this city's own copy; null where it has none. */
+export function countWords(value: Json): string | null {
+  return typeof value === "number" ? `You count ${value}.` : null;
+}
+
 export function taskParts(
   view: RunningSeat,
   task: ActTask,
@@ -57,7 +62,7 @@ export function taskParts(
     case "vote":
       if (view.part === "customer") return { say: customerWords(view, nameOf) };
       return {
-        say: `${whoDecides(view)}${typeof value === "number" ? `You count ${value}.` : "Vote as often as you like."}`,
+        say: `${whoDecides(view)}${countWords(value) ?? "Vote as often as you like."}`,
       };
     case "book":
       return { say: bookWords(view, task.key) };

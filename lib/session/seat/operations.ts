@@ -14,6 +14,8 @@ export type SeatOperations = {
   /** Somebody else's, under the session, id and token they bring. */
   readonly runFor: (session: string, opId: string, op: unknown, token: unknown) => Promise<Outcome>;
   readonly lines: () => readonly OpLine[];
+  /** False once the oldest have been dropped. */
+  readonly hasAllLines: () => boolean;
 };
 
 /** How long a client waits before an outcome is unknown. */
@@ -80,7 +82,7 @@ export function createSeatOperations(options: {
     return new Promise((resolve) => askWithin(runtime, options.timing.after, request, resolve));
   }
 
-  return { run, runFor, lines: log.lines };
+  return { run, runFor, lines: log.lines, hasAllLines: () => count <= linesKept };
 }
 
 const linesKept = 100;

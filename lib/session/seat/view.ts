@@ -64,6 +64,7 @@ function factsOf({ claim, freshSeat, news, here }: SeatViewParts): Facts {
     act: actOf(site, picture, podPicture, news.word()),
     lost: news.word().lost,
     ops: here.operations.lines(),
+    hasAllOps: here.operations.hasAllLines() && !(claim.resumed && here.place === claim.place),
   };
 }
 
