@@ -8,7 +8,7 @@ import { Wordmark } from "../_kit/wordmark";
 import { HeardMark } from "../_seat/heard";
 import { RiftEdge } from "../_seat/side-banner";
 import { ActsTable, Deaths, SystemsTable, Written } from "./tables";
-import { closing, counted, isPlayed, unitOf } from "./words";
+import { closing, counted, isPlayed, ownDeeds, unitOf } from "./words";
 
 /** One sheet, on a screen and on paper: what died, your own city, act by act, the price of each system. */
 export function ReportSheet({
@@ -148,11 +148,13 @@ function Mine({
   readonly onMine: (site: SiteId) => void;
 }) {
   const city = report.cities.find(({ site }) => site === mine);
-  const saved = city?.deeds.reduce((sum, deed) => sum + deed.saved, 0) ?? 0;
-  const lost = city?.deeds.reduce((sum, deed) => sum + deed.lost, 0) ?? 0;
+  const deeds = ownDeeds(city?.deeds ?? [], report.acts);
+  const saved = deeds.reduce((sum, deed) => sum + deed.saved, 0);
+  const lost = deeds.reduce((sum, deed) => sum + deed.lost, 0);
+  const ofOthers = (city?.deeds.reduce((sum, deed) => sum + deed.lost, 0) ?? 0) - lost;
   const names = new Map(report.acts.map(({ id, title }) => [id, title]));
   const unit = unitOf(report.acts);
-  const losses = city?.deeds.filter((deed) => deed.lost > 0) ?? [];
+  const losses = deeds.filter((deed) => deed.lost > 0);
   const where = losses.map((deed, i) => (
     <Fragment key={deed.act}>
       {losses.length > 1 && `${i === 0 ? ":" : ","} ${deed.lost}`} in{" "}
@@ -197,6 +199,7 @@ function Mine({
               )}
             </>
           )}
+          {ofOthers > 0 && ` Others in your city lost ${ofOthers}.`}
         </span>
       </p>
     </div>

@@ -14,6 +14,14 @@ export const isPlayed = (act: Act): act is Played => act.result !== null;
 export const unitOf = (acts: readonly Pick<Act, "does">[]): "vote" | "write" =>
   acts.every(({ does }) => does === "vote") ? "vote" : "write";
 
+type Deeds = ClassReport["cities"][number]["deeds"];
+
+/** What a student did, as the phone told it: the world's clients in the city count only where the class watched. */
+export function ownDeeds(deeds: Deeds, acts: readonly Act[]): Deeds {
+  const isWatched = (act: string) => acts.find(({ id }) => id === act)?.does === "none";
+  return deeds.map((deed) => (isWatched(deed.act) ? deed : { ...deed, ...deed.own }));
+}
+
 /** "1 vote", "4 writes". */
 export const counted = (count: number, unit: string) => `${count} ${unit}${count === 1 ? "" : "s"}`;
 

@@ -4,6 +4,7 @@ import type { Counted, TraceEvent } from "../protocol/trace";
 import type { Role } from "../protocol/view";
 import type { City } from "../scenario/cities";
 import { type ActFigures, actFiguresOf } from "./act/act-figures";
+import { type CityCounts, createByCity, isStudents } from "./act/by-city";
 import type { Saved } from "./act/by-side";
 import { latestOfEach, lossesOf } from "./act/losses";
 import { createSteps } from "./act/phases";
@@ -44,7 +45,9 @@ export type PodWatch = {
   readonly oldReads: () => readonly StaleRead[];
   readonly newLeaders: () => readonly NewLeader[];
   /** Writes saved so far, by the city that made them. */
-  readonly savedBy: () => Readonly<Record<string, number>>;
+  readonly savedBy: () => CityCounts;
+  /** The same without the writes of the world's clients. */
+  readonly savedByStudents: () => CityCounts;
   /** Operations whose clients have no answer. */
   readonly unanswered: () => readonly EventOf<"invoke">[];
   /** A checkpoint of the figures: with it, the events before can be dropped from the trace. */
@@ -84,6 +87,7 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
     oldReads: () => run.oldReads(),
     newLeaders: reigns.changes,
     savedBy: () => run.savedBy(),
+    savedByStudents: () => run.savedByStudents(),
     unanswered: () => run.unanswered(),
     counted: (nowMs) => run.counted(nowMs),
     act: (nowMs) => run.act(nowMs),
@@ -122,13 +126,13 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
     reigns,
   ];
   const saved = createRecent<string, Saved>(writesKept);
-  let savedBy: Record<string, number> = {};
+  const everybody = createByCity(lostWithCity, () => true);
+  const students = createByCity(lostWithCity, isStudents);
   /** When each site's disk was last lost. */
   const burntMs = new Map<string, number>();
   const knownAt = createRecent<string, number>(writesKept);
-  /** Losses of which the trace may no longer tell: the latest of them, and how many there were of each city's. */
+  /** Losses of which the trace may no longer tell: the latest of them. */
   let recalled: readonly CityLoss[] = [];
-  let forgotten: Readonly<Record<string, number>> = {};
   let merging = { rule: "", isByUpdates: false };
 
   function onEnd(operation: Ended): void {
@@ -148,7 +152,9 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
     const by = homeOf(call, sites);
     const { id, servedBy, atMs } = end;
     saved.set(id, { by, servedBy, isVote, atMs, tookMs: atMs - call.atMs });
-    if (by !== null) savedBy[by] = (savedBy[by] ?? 0) + 1;
+    if (by === null) return;
+    everybody.saved(id, by);
+    students.saved(id, by);
   }
 
   /**
@@ -156,28 +162,22 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
    * before it may be gone.
    */
   function goOnFrom(counted: Counted): void {
-    const { figures, outage, wait, savedBy: by, losses: gone = [], lostBy: count = {} } = counted;
+    const { figures, outage, wait, losses: gone = [] } = counted;
     tally.goOnFrom(figures);
     judge.goOnFrom(figures);
     if (outage !== null) outages.recall(outage);
     if (wait) waits.recall(wait);
-    savedBy = { ...by };
-    forgotten = {};
-    const told = lostBy();
-    forgotten = Object.fromEntries(
-      Object.entries(count).map(([city, lost]) => [city, lost - (told[city] ?? 0)]),
-    );
+    everybody.goOnFrom(counted);
+    students.goOnFrom(counted.students ?? counted);
     recalled = gone;
     for (const { op, lostAtMs } of gone) if (knownAt.get(op) === undefined) knownAt.set(op, lostAtMs);
   }
 
-  function lostBy(): Readonly<Record<string, number>> {
-    const counts = { ...forgotten };
-    for (const { op } of judge.lost()) {
+  function lostWithCity() {
+    return judge.lost().flatMap(({ op }) => {
       const by = saved.get(op)?.by ?? null;
-      if (by !== null) counts[by] = (counts[by] ?? 0) + 1;
-    }
-    return counts;
+      return by === null ? [] : [[op, by] as const];
+    });
   }
 
   function losses(nowMs: number, winnerOver = createWinners(judge.write)): readonly CityLoss[] {
@@ -212,8 +212,9 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
     hasCaughtUp: judge.hasCaughtUp,
     unanswered: () => [...ops.open()],
     counted: (nowMs) => ({
-      ...{ figures: figures(), outage: outages.longest(nowMs), savedBy: { ...savedBy } },
-      ...{ lostBy: lostBy(), losses: latestOfEach(losses(nowMs)), wait: waits.longest(nowMs) },
+      ...{ figures: figures(), outage: outages.longest(nowMs), savedBy: everybody.savedBy() },
+      ...{ lostBy: everybody.lostBy(), losses: latestOfEach(losses(nowMs)), wait: waits.longest(nowMs) },
+      students: { savedBy: students.savedBy(), lostBy: students.lostBy() },
     }),
     conflicts(count) {
       judge.counts();
@@ -223,7 +224,8 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
     lastSavedMs: outages.lastSavedMs,
     cut: cuts.now,
     roles: () => roles,
-    savedBy: () => ({ ...savedBy }),
+    savedBy: everybody.savedBy,
+    savedByStudents: students.savedBy,
     oldReads: staleReads.reads,
     newLeaders: reigns.changes,
     losses,
@@ -235,7 +237,8 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
           ...merging,
           ...{ cities, judge, tally, service, steps, cuts, votes, staleReads, unreported, winnerOver },
           ...{ saved: saved.entries, outage: outages.longest(nowMs), wait: waits.longest(nowMs) },
-          ...{ lostBy: lostBy(), losses: losses(nowMs, winnerOver) },
+          ...{ lostBy: everybody.lostBy(), lostByStudents: students.lostBy() },
+          losses: losses(nowMs, winnerOver),
         },
         nowMs,
       );

@@ -11,6 +11,7 @@ const json = z.pipe(
   z.unknown(),
   z.transform((value) => (value ?? null) as Json),
 );
+const byCity = z.record(z.string(), z.int());
 /** What everything up to an event had come to, so that figures need nothing that is older than it. */
 const countedSchema = z.object({
   figures: podFiguresSchema,
@@ -18,10 +19,12 @@ const countedSchema = z.object({
   outage: z.nullable(outageSchema),
   /** The longest time in which the people of one city had none saved. Absent in older traces. */
   wait: z.optional(z.nullable(z.object({ site: siteIdSchema, fromMs: z.number(), toMs: z.number() }))),
-  savedBy: z.record(z.string(), z.int()),
+  savedBy: byCity,
   /** Whose saved writes are gone: how many of each city's, and the latest of them with their reasons. Absent in older traces. */
-  lostBy: z.optional(z.record(z.string(), z.int())),
+  lostBy: z.optional(byCity),
   losses: z.optional(z.array(cityLossSchema)),
+  /** Both counts without the world's clients. Absent in older traces. */
+  students: z.optional(z.object({ savedBy: byCity, lostBy: byCity })),
 });
 export type Counted = z.infer<typeof countedSchema>;
 const operationFields = {

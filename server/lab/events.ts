@@ -71,6 +71,8 @@ export const labEventSchema = z.discriminatedUnion("type", [
     pod,
     /** Writes that were saved in it, by the city that made them. */
     savedBy: z.record(z.string(), z.number()).default({}),
+    /** The same without the world's clients. Absent in older labs. */
+    savedByStudents: z.record(z.string(), z.number()).optional(),
   }),
   z.object({
     type: z.literal("seat-claimed"),

@@ -99,7 +99,8 @@ export async function openLab(options: LabOptions): Promise<Lab> {
   async function closePod(id: PodId): Promise<void> {
     const pod = pods.get(id);
     pods.delete(id);
-    const durable = log.commit({ type: "pod-closed", pod: id, savedBy: { ...pod?.savedBy() } });
+    const saved = { savedBy: { ...pod?.savedBy() }, savedByStudents: { ...pod?.savedByStudents() } };
+    const durable = log.commit({ type: "pod-closed", pod: id, ...saved });
     // The tabs disconnect by themselves when they are told their new place. If the server closed a namespace while a
     // heartbeat for it is in flight, Socket.IO would take that for a protocol error and end the whole connection.
     await Promise.all([durable, pod?.close()]);
@@ -115,7 +116,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     const expiresAt = new Date(expiresAtMs).toISOString();
     return {
       ...{ code, title, phase, locked, frozen, expiresAt },
-      ...classPicture(state(), seating, progress()),
+      ...classPicture(state(), seating, progress(), allPods()[0]?.savedByStudents() ?? {}),
       pods: allPods().map((pod) => uncrowded(pod.picture())),
     };
   }

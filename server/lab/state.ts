@@ -1,5 +1,6 @@
 import type { CoordinatorMemory } from "../../lib/coordinator/types";
 import { reduceFaults } from "../../lib/faults/reducer";
+import type { CityCounts } from "../../lib/history/act/by-city";
 import { assert, must, unreachable } from "../../lib/kernel/assert";
 import { conduct } from "../../lib/lesson/conductor";
 import { nearest } from "../../lib/lesson/distance";
@@ -55,7 +56,8 @@ export type LabPod = {
   /** The act is over. */
   readonly isClosed: boolean;
   /** Of an act that is over: the writes that were saved, by the city that made them. */
-  readonly savedBy: Readonly<Record<string, number>>;
+  readonly savedBy: CityCounts;
+  readonly savedByStudents: CityCounts;
 };
 
 /** A class on its way through a lesson. */
@@ -110,7 +112,10 @@ function reduceLab(lab: LabState, event: LabEvent): LabState {
     case "pod-opened":
       return { ...lab, pods: [...lab.pods, openedPod(lab, event)], seats: seatsMovedInto(lab, event) };
     case "pod-closed":
-      return withPod(lab, event.pod, (pod) => ({ ...pod, isClosed: true, savedBy: event.savedBy }));
+      return withPod(lab, event.pod, (pod) => {
+        const { savedBy, savedByStudents = savedBy } = event;
+        return { ...pod, isClosed: true, savedBy, savedByStudents };
+      });
     case "seat-claimed": {
       const { type: _, atMs: joinedAtMs, ...seat } = event;
       const incarnation = lab.incarnations[placeName(event)] ?? 0;
@@ -230,6 +235,7 @@ function openedPod(lab: LabState, event: LabEventOf<"pod-opened">): LabPod {
     act: event.act?.id ?? null,
     isClosed: false,
     savedBy: {},
+    savedByStudents: {},
     faults: noFaults,
     resumesAtMs: {},
     memory: null,

@@ -51,7 +51,8 @@ export type PodEvidence = {
   readonly losses: () => ReturnType<PodWatch["losses"]>;
   readonly hasCaughtUp: PodWatch["hasCaughtUp"];
   /** Writes saved so far, by the city that made them. */
-  readonly savedBy: () => Readonly<Record<string, number>>;
+  readonly savedBy: PodWatch["savedBy"];
+  readonly savedByStudents: PodWatch["savedByStudents"];
   /** What the act that the pod plays has come to. */
   readonly act: () => ActFigures;
   /** Resolves when everything traced is stored; what was not counted again by then never is. */
@@ -156,7 +157,8 @@ export function createPodEvidence(
     }),
     losses: sparingly(() => watch.losses(trace.nowMs())),
     hasCaughtUp: watch.hasCaughtUp,
-    savedBy: () => ({ ...watch.savedBy() }),
+    savedBy: () => watch.savedBy(),
+    savedByStudents: () => watch.savedByStudents(),
     act: () => watch.act(trace.nowMs()),
     async close() {
       isClosed = true;

@@ -63,7 +63,8 @@ export type Pod = {
   /** Saved writes that are gone, with the reason of each. */
   readonly losses: PodEvidence["losses"];
   /** Writes saved so far, by the city that made them. */
-  readonly savedBy: () => Readonly<Record<string, number>>;
+  readonly savedBy: PodEvidence["savedBy"];
+  readonly savedByStudents: PodEvidence["savedByStudents"];
   /** What the act that the pod plays has come to so far. */
   readonly act: () => ActFigures;
   readonly close: () => Promise<void>;
@@ -174,6 +175,7 @@ export function createPod(options: PodOptions): Pod {
     recall: evidence.recall,
     isComplete: evidence.isComplete,
     savedBy: evidence.savedBy,
+    savedByStudents: evidence.savedByStudents,
     losses: evidence.losses,
     act: evidence.act,
     isAtWork: () => isAtWork(sources()),

@@ -48,8 +48,10 @@ test("fifty minutes' lesson with five laptops, a phone and bots: from the lobby 
     for (const seat of seats) await press(seat.getByRole("button", { pressed: false }).first());
     await expect(wall.getByText("of 6 have answered")).toBeVisible();
     await pressNext(teacher);
-    for (const seat of seats) await press(seat.getByRole("button", { name: "Vote" }));
+    for (const seat of seats.slice(1)) await press(seat.getByRole("button", { name: "Vote" }));
     await step("Explain");
+    // The phone never votes, whatever the world's clients save in its city.
+    await expect(teacher.getByText(/quiet: Mumbai/)).toBeVisible();
     await expect(headline).toHaveText(shows, { timeout: 30_000 });
   }
 
@@ -58,6 +60,7 @@ test("fifty minutes' lesson with five laptops, a phone and bots: from the lobby 
   await expect(wall.getByRole("row")).toHaveCount(1 + acts.length);
   await seats[0]?.getByRole("link", { name: "What we broke" }).click();
   await expect(seats[0]?.getByRole("heading", { level: 1 }) ?? headline).toHaveText(/^You lost \d+ votes\./);
+  await expect(seats[0]?.getByText("None of your votes was saved.") ?? headline).toBeVisible();
 });
 
 /** As a thumb or the keyboard does it, whichever the device has. */

@@ -147,6 +147,9 @@ test("figures, stopwatch, each city's count and whose writes were lost go on aft
   const heard = first.trace.accept("mumbai" as SiteId, byLeader);
   await first.trace.flush();
   expect(await heard).toBe(2);
+  const students = { ...asked(1), id: "mumbai.1:1" as OpId, session: "mumbai.1" };
+  first.trace.record("edge", { kind: "invoke", ...students });
+  first.trace.record("edge", { ...told, ...students, version: students.id });
   for (let n = 1; n <= 600; n += 1) {
     const ended = { ...asked(n), value: null, servedBy: "mumbai", epoch: 1 };
     first.trace.record("edge", { kind: "invoke", ...asked(n) });
@@ -154,15 +157,15 @@ test("figures, stopwatch, each city's count and whose writes were lost go on aft
     else first.trace.record("edge", { kind: "ok", ...ended, version: ended.id });
     if (n % 20 === 0) await first.trace.flush();
   }
-  const knownOf = ({ read, savedBy, losses, act }: typeof first) => {
+  const knownOf = ({ read, savedBy, savedByStudents, losses, act }: typeof first) => {
     const { lostBy } = act().result;
-    return { ...read().figures, by: savedBy(), losses: losses(), lostBy };
+    return { ...read().figures, by: savedBy(), own: savedByStudents(), losses: losses(), lostBy };
   };
   const before = knownOf(first);
   expect(before).toMatchObject({
-    ...{ writesOk: 541, writesFailed: 60, lostWrites: 1, by: { mumbai: 540, pune: 1 } },
+    ...{ writesOk: 542, writesFailed: 60, lostWrites: 1, by: { mumbai: 541, pune: 1 }, own: { mumbai: 1 } },
     ...{ losses: [{ city: "pune", why: { kind: "not-copied", leader: "mumbai" } }] },
-    lostBy: [{ site: "pune", count: 1 }],
+    lostBy: [{ site: "pune", count: 1, own: 0 }],
   });
   await first.trace.close();
   expect(await size()).toBeLessThan(200);

@@ -12,6 +12,7 @@ import type { StaleReads } from "../reads/stale-reads";
 import type { Tally } from "../tally";
 import type { Judge, UnreportedWrites } from "../writes/judge";
 import type { WinnerOver } from "../writes/winners";
+import type { CityCounts } from "./by-city";
 import { lostBySide, mergesOf, type Saved, sidesOfCut, takenOutOf } from "./by-side";
 import { causeOf, heldBack } from "./causes";
 import { fastClockOf } from "./fast-clock";
@@ -42,7 +43,8 @@ type ActEvidence = {
   readonly unreported: UnreportedWrites;
   readonly saved: ReadonlyMap<string, Saved>;
   /** How many saved writes of each city are gone. */
-  readonly lostBy: Readonly<Record<string, number>>;
+  readonly lostBy: CityCounts;
+  readonly lostByStudents: CityCounts;
   /** Saved writes that are gone, with the reason of each. */
   readonly losses: readonly CityLoss[];
   /** The longest time without a saved write. */
@@ -82,7 +84,7 @@ export function actFiguresOf(evidence: ActEvidence, nowMs: number): ActFigures {
       ...{ phases: evidence.steps.of(outage), saved: served.saved, lostWrites },
       ...(unknownWrites > 0 && { unknownWrites }),
       ...{ leaderChanges: failovers, customersWaitMs: served.customersWaitMs },
-      lostBy: mostFirst(evidence.lostBy),
+      lostBy: mostFirst(evidence),
       cause: causeOf({ lost, winnerOver, savedAt, cut, rule, isByUpdates, fast, slow, nameOf }),
       ...{ staleReads, reads, conflicts: silentConflicts, writeP50Ms: served.writeP50Ms, refused, atOnce },
       ...distanceOf(saved),
@@ -106,9 +108,9 @@ export function actFiguresOf(evidence: ActEvidence, nowMs: number): ActFigures {
 /** An uncut network is one side; null where nothing broke. */
 const onlySide = (isServing: boolean | null) => (isServing === null ? null : Number(isServing));
 
-function mostFirst(lostBy: ActEvidence["lostBy"]): ActResult["lostBy"] {
+function mostFirst({ lostBy, lostByStudents }: ActEvidence): ActResult["lostBy"] {
   return Object.entries(lostBy)
-    .map(([site, count]) => ({ site: site as SiteId, count }))
+    .map(([site, count]) => ({ site: site as SiteId, count, own: lostByStudents[site] ?? 0 }))
     .sort((a, b) => b.count - a.count);
 }
 

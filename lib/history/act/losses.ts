@@ -4,6 +4,7 @@ import { recordedOperation } from "../operations";
 import { type Cut, keptApart, sideOf } from "../outages/cuts";
 import type { JudgedLoss } from "../writes/judge";
 import type { WinnerOver } from "../writes/winners";
+import { isStudents } from "./by-city";
 import type { Saved } from "./by-side";
 
 /** What the reasons of losses are read from. */
@@ -34,7 +35,7 @@ export function lossesFor(
   onlyWatches: boolean,
 ): readonly LostWrite[] {
   return losses
-    .filter((loss) => loss.city === city && (onlyWatches || loss.op.startsWith(`${city}.`)))
+    .filter((loss) => loss.city === city && (onlyWatches || isStudents(loss.op, city)))
     .map(({ city: _, ...loss }) => loss);
 }
 

@@ -5,8 +5,10 @@ import { actPictureSchema, actTaskSchema, classFunctionSchema } from "./lesson";
 const count = z.int().check(z.gte(0));
 const text = z.string().check(z.maxLength(300));
 
-/** What a city did in one act: writes that were saved, and how many of those are gone. */
-const deedsSchema = z.object({ act: z.string(), saved: count, lost: count });
+/** Writes that were saved, and how many of those are gone. */
+const writes = { saved: count, lost: count };
+/** What a city did in one act. `own` leaves out the world's clients who live there; absent in older reports. */
+const deedsSchema = z.object({ act: z.string(), ...writes, own: z.optional(z.object(writes)) });
 
 /**
  * What a class expected, and what happened (`GET /api/labs/CODE/lesson-report`): for everybody who was there.

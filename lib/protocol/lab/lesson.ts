@@ -50,7 +50,8 @@ const questionSchema = z.object({
 });
 export type ActQuestion = z.infer<typeof questionSchema>;
 
-const lossSchema = z.object({ site: siteIdSchema, count });
+/** `own`: those that the city's student wrote, and not the world's clients. Absent in older results. */
+const lossSchema = z.object({ site: siteIdSchema, count, own: z.optional(count) });
 
 /** What one act came to: measured from its trace, provisional until the act's last step. */
 export const actResultSchema = z.object({

@@ -1,3 +1,4 @@
+import type { CityCounts } from "../../../lib/history/act/by-city";
 import { lossesFor } from "../../../lib/history/act/losses";
 import { lessonPicture, teacherPicture } from "../../../lib/lesson/picture";
 import type { Act } from "../../../lib/lesson/schema";
@@ -18,6 +19,7 @@ export function classPicture(
   lab: LabState,
   seating: Pick<Seating, "isHere">,
   progress: Progress | null,
+  savedByStudents: CityCounts,
 ): Pick<LabPicture, "cities" | "lesson" | "teacher"> {
   const { class: running } = lab;
   const podBeganMs = actPod(lab)?.openedAtMs ?? 0;
@@ -29,7 +31,7 @@ export function classPicture(
     },
     teacher: running && {
       ...teacherPicture(running.lesson, running.way),
-      quiet: quietIn(lab, seating, progress),
+      quiet: quietIn(lab, seating, savedByStudents),
     },
   };
 }
@@ -38,7 +40,7 @@ export function classPicture(
 function quietIn(
   { class: running, seats }: LabState,
   { isHere }: Pick<Seating, "isHere">,
-  progress: Progress | null,
+  savedByStudents: CityCounts,
 ): SiteId[] {
   const run = running?.way.run ?? null;
   const act = running?.lesson.acts[run?.index ?? -1];
@@ -47,7 +49,7 @@ function quietIn(
   const tried = act?.task.do === "merge" ? (running?.way.written[act.id] ?? {}) : null;
   const isDone = ({ seatId, site }: SeatState) => {
     if (tried !== null) return tried[seatId] !== undefined;
-    return isAsked ? answers[seatId] !== undefined : (progress?.savedBy[site] ?? 0) > 0;
+    return isAsked ? answers[seatId] !== undefined : (savedByStudents[site] ?? 0) > 0;
   };
   return seats.filter((seat) => !seat.isBot && isHere(seat.seatId) && !isDone(seat)).map(({ site }) => site);
 }

@@ -1,7 +1,6 @@
 import { createHmac } from "node:crypto";
 import { lessonPicture } from "../../../lib/lesson/picture";
 import { writtenIn } from "../../../lib/lesson/written";
-import type { SiteId } from "../../../lib/protocol/ids";
 import type { ClassReport } from "../../../lib/protocol/lab/class-report";
 import { cityOf } from "../../catalogue";
 import type { Pod } from "../../pod/pod";
@@ -21,7 +20,7 @@ export function classReportOf(lab: LabState, pods: readonly Pod[]): ClassReport 
   if (running === null) return null;
   const { acts, name, lang } = lessonPicture(running.lesson, running.way, { podBeganMs: 0, progress: null });
   const played = acts.filter(({ result }) => result !== null);
-  const saved = savedByAct(lab, pods);
+  const saved = new Map(played.map(({ id }) => [id, savedIn(id, lab, pods)]));
   return {
     ...{ code, title, lesson: name, ...(lang !== undefined && { lang }) },
     beganAt: new Date(lab.createdAtMs).toISOString(),
@@ -36,23 +35,26 @@ export function classReportOf(lab: LabState, pods: readonly Pod[]): ClassReport 
     written: writtenIn(running.lesson, running.way),
     cities: lab.seats.map(({ site, isBot }) => {
       const { city, lat, lon } = cityOf(site);
-      const deeds = played.map(({ id, result }) => ({
-        act: id,
-        saved: saved(id, site),
-        lost: result?.lostBy.find((each) => each.site === site)?.count ?? 0,
-      }));
+      const deeds = played.map(({ id, result }) => {
+        const { count: lost = 0, own = lost } = result?.lostBy.find((each) => each.site === site) ?? {};
+        const { savedBy = {}, savedByStudents = {} } = saved.get(id) ?? {};
+        return {
+          act: id,
+          saved: savedBy[site] ?? 0,
+          lost,
+          own: { saved: savedByStudents[site] ?? 0, lost: own },
+        };
+      });
       return { site, city, lat, lon, isBot, deeds };
     }),
   };
 }
 
 /** Writes that each city had saved in an act, the last time that it was played. */
-function savedByAct(lab: LabState, pods: readonly Pod[]): (act: string, site: SiteId) => number {
-  return (act, site) => {
-    const last = lab.pods.findLast((pod) => pod.act === act);
-    const live = pods.find(({ id }) => id === last?.id);
-    return (live?.savedBy() ?? last?.savedBy)?.[site] ?? 0;
-  };
+function savedIn(act: string, lab: LabState, pods: readonly Pod[]) {
+  const last = lab.pods.findLast((pod) => pod.act === act);
+  const live = pods.find(({ id }) => id === last?.id);
+  return live ? { savedBy: live.savedBy(), savedByStudents: live.savedByStudents() } : last;
 }
 
 /** The acts that were played, as the lab's report has them. */

@@ -82,3 +82,16 @@ test("the names of acts are spoken in the lesson’s language, within our senten
   const died = page.slice(page.indexOf("of them died"));
   expect(died.replace(/^[^<]*(<!-- -->[^<]*)*/, "")).toMatch(/^<bdi lang="hi">“/);
 });
+
+test("a student is told of their own votes, and of the city's customers only where the class watched", () => {
+  const deeds = [{ act: "leader-dies", saved: 10, lost: 3, own: { saved: 4, lost: 1 } }];
+  const told = (does: Played["does"]) => {
+    const cities = aReport.cities.map((city) => ({ ...city, deeds }));
+    const report = { ...aReport, cities, acts: acts.map((act) => ({ ...act, does })) };
+    const sheet = { report, mine: site("tokyo"), onMine: () => undefined, actions: null };
+    return renderToStaticMarkup(createElement(ReportSheet, sheet)).replace(/<[^>]+>/g, "");
+  };
+  expect(told("vote")).toMatch(/ 4 of your votes were saved\.1 of them died.*Others in your city lost 2\./);
+  expect(told("none")).toContain(" 10 of your writes were saved.3 of them died");
+  expect(told("none")).not.toContain("Others in your city");
+});
