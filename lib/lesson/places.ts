@@ -9,7 +9,7 @@ import { type BreakVerb, type PlacedVerb, type PlaceName, placeNames } from "./s
 /** Which cities each place stands for, from the act's first verb to its end, whoever leads by then. */
 export type Places = Readonly<Record<PlaceName, readonly SiteId[]>>;
 
-export type PlacedSite = GlobePoint & { readonly site: SiteId };
+export type PlacedSite = GlobePoint & { readonly site: SiteId; readonly isBot?: boolean };
 
 /**
  * Looks the places up over the cities that hold data. A class is split where a line could be drawn
@@ -69,11 +69,17 @@ function smallerSide(
   );
   const most = sites.length >> 1;
   const fit = [
-    ...ends.filter(isFit),
+    ...ends.filter(isFit).sort((a, b) => Number(partsStudents(b, sites)) - Number(partsStudents(a, sites))),
     half(around(sites, leader, watched, leaderIn === "many" ? "far" : "near"), deciding),
   ];
   const [first = []] = fit;
   return fit.find((few) => few.length <= most) ?? trimmed(first, deciding, most);
+}
+
+/** A few students among bots can compare their phones only where the line runs between them. */
+function partsStudents(few: readonly SiteId[], sites: readonly PlacedSite[]): boolean {
+  const students = sites.filter(({ isBot }) => isBot !== true);
+  return new Set(students.map(({ site }) => few.includes(site))).size > 1;
 }
 
 /** Where those who decide lie so that every line leaves most of the class with the few, the last learners change sides. */

@@ -73,6 +73,15 @@ test("the smaller side is the smaller one in the room too, wherever those who vo
   }
 });
 
+test("a few students among ten bots find each other on both sides", () => {
+  for (const students of [2, 3, 4, 5]) {
+    const sites = sitesOf(students + 10).map((site, i) => ({ ...site, isBot: i >= students }));
+    const { $few } = placesOf(sites, { leader: null, cluster: plainOf["active-active"], chance: "act 1" });
+    const apart = sitesOf(students).map(({ site }) => $few.includes(site));
+    expect(new Set(apart), `${students} students`).toEqual(new Set([true, false]));
+  }
+});
+
 test("one line of an act is done to every city that it is about", () => {
   const places = placesIn(3, { leader: "mumbai" as SiteId });
   const said = (verb: object) => performed({ afterMs: 0, ...verb } as BreakVerb, places);
