@@ -44,10 +44,25 @@ export function linesOfOthers(view: RunningSeat, key: string): readonly Line[] {
     .flatMap(([, { value }]) => linesOf(value));
 }
 
+/** A replicated set has no order. This gives a page one: the order in which its lines were first seen here. */
+export function createArrivalOrder(): (lines: readonly Line[]) => readonly Line[] {
+  const arrivals = new Map<string, number>();
+  function arrivalOf({ by, text }: Line): number {
+    const name = `${by} ${text}`;
+    const arrival = arrivals.get(name) ?? arrivals.size;
+    arrivals.set(name, arrival);
+    return arrival;
+  }
+  return (lines) =>
+    lines
+      .map((line) => ({ line, arrival: arrivalOf(line) }))
+      .sort((a, b) => a.arrival - b.arrival)
+      .map(({ line }) => line);
+}
+
 /**
- * Puts this student's own lines last, the newest at the end, so that they are found at once: the lines are a
- * replicated set, which has no order. `isFresh`: the page was read after the last own write was acknowledged, so what
- * is missing in it is a stale read.
+ * Puts this student's own lines last, the newest at the end, so that they are found at once. `isFresh`: the
+ * page was read after the last own write was acknowledged, so what is missing in it is a stale read.
  */
 export function withMineLast(
   lines: readonly Line[],

@@ -7,7 +7,7 @@ import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { countWord } from "../../_screen/words";
 import { type NameOf, valueWords } from "../../_site/names";
 import { bookedBy } from "./booked";
-import { linesOf, linesOfOthers, linesUnderBoth, withMineLast } from "./lines";
+import { createArrivalOrder, linesOf, linesOfOthers, linesUnderBoth, withMineLast } from "./lines";
 import { PageSheet, PageSheets } from "./page-sheets";
 
 /** What a task shows besides its control: a quiet sentence, and a page that needs room. */
@@ -50,7 +50,7 @@ export function countWords(value: Json): string | null {
 export function taskParts(
   view: RunningSeat,
   task: ActTask,
-  { value, isFresh }: TaskValue,
+  { value, isFresh, inOrder }: TaskValue,
   /** How the network is cut, or was last. */
   sides: readonly SidePicture[],
   nameOf: NameOf,
@@ -70,7 +70,7 @@ export function taskParts(
       return { say: "Put in what you need. Take out what you do not." };
     case "write": {
       const both = linesUnderBoth(view, task.key);
-      const shown = both ?? [...linesOfOthers(view, task.key), ...linesOf(value)];
+      const shown = inOrder(both ?? [...linesOfOthers(view, task.key), ...linesOf(value)]);
       const lines = withMineLast(shown, view, task.key, isFresh);
       return {
         say: lines.length === 0 ? "The page is empty." : null,
@@ -78,7 +78,7 @@ export function taskParts(
           lines.length === 0 ? undefined : (
             <PageSheet lines={lines} nameOf={nameOf} onPhone={both !== null} />
           ),
-        beside: both === null ? undefined : <PageSheets lines={both} nameOf={nameOf} sides={sides} />,
+        beside: both === null ? undefined : <PageSheets lines={shown} nameOf={nameOf} sides={sides} />,
       };
     }
   }
@@ -104,8 +104,12 @@ function HeldHere({ view, nameOf }: { readonly view: RunningSeat; readonly nameO
 /** Where the city's own copy is not what a read returns, the value is polled, as an application's page would do. */
 const readEveryMs = 5_000;
 
-/** `isFresh`: it was read after the last write of this seat had been answered. */
-type TaskValue = { readonly value: Json; readonly isFresh: boolean };
+type TaskValue = {
+  readonly value: Json;
+  /** It was read after the last write of this seat had been answered. */
+  readonly isFresh: boolean;
+  readonly inOrder: ReturnType<typeof createArrivalOrder>;
+};
 
 /** What this city shows of the task's key: its own copy, or what it last read elsewhere; null while unknown. */
 export function useTaskValue(seat: Seat, view: RunningSeat, { do: deed, key }: ActTask): TaskValue {
@@ -113,6 +117,7 @@ export function useTaskValue(seat: Seat, view: RunningSeat, { do: deed, key }: A
   const [read, setRead] = useState<{ readonly value: Json; readonly after: unknown } | null>(null);
   const written = view.ops.find(({ op, outcome }) => op.f !== "get" && outcome !== null)?.outcome;
   const latest = useRef(0);
+  const [inOrder] = useState(createArrivalOrder);
   // What was just written is read again at once.
   useEffect(() => {
     if (!reads) return;
@@ -129,8 +134,8 @@ export function useTaskValue(seat: Seat, view: RunningSeat, { do: deed, key }: A
   }, [seat, key, reads, written]);
   const own = view.part === "site" ? (view.engine.keys[key]?.value ?? null) : null;
   return reads && read !== null
-    ? { value: read.value, isFresh: read.after === written }
-    : { value: own, isFresh: !reads };
+    ? { value: read.value, isFresh: read.after === written, inOrder }
+    : { value: own, isFresh: !reads, inOrder };
 }
 
 /** True for a customer, which has no copy, and where reads go to the leader or to a quorum. */

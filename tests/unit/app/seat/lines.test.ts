@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { linesOf, linesOfOthers, withMineLast } from "../../../../app/_seat/tasks/lines";
+import { createArrivalOrder, linesOf, linesOfOthers, withMineLast } from "../../../../app/_seat/tasks/lines";
 import { lab, op, pod, siteSeat } from "../../../pictures/seat-fixtures";
 
 const page = (line: string, by: string) => ({ value: [{ line, by }], type: "set" as const, version: null });
@@ -29,4 +29,12 @@ test("whoever looks for his line finds it last, and is told when his city does n
   expect(withMineLast(shown, view, "page", true).at(-1)).toMatchObject({ text: "Torches", isAwaited: true });
   // What was read before he wrote cannot have it.
   expect(texts(false)).toEqual(["Bread", "Matches", "Apples"]);
+});
+
+test("a neighbour's new line is the newest on the page, wherever the alphabet puts it in the set", () => {
+  const inOrder = createArrivalOrder();
+  const shown = (...set: string[]) => inOrder(linesOf(set)).map(({ text }) => text);
+  expect(shown("Matches", "Torches")).toEqual(["Matches", "Torches"]);
+  expect(shown("Apples", "Matches", "Torches")).toEqual(["Matches", "Torches", "Apples"]);
+  expect(shown("Apples", "Bread", "Torches")).toEqual(["Torches", "Apples", "Bread"]);
 });
