@@ -5,7 +5,7 @@ import { listWords, type NameOf } from "../_site/names";
 import { SiteMark } from "../_site/site-mark";
 import { Headline, Say } from "./frame";
 import { SideBanner } from "./side-banner";
-import { cutOf, type Standing, toneOfSide } from "./standing";
+import { type Cut, cutOf, type Standing, toneOfSide } from "./standing";
 
 /** The other halves, across the crack: they cannot hear this city. */
 export function CutBanner({ standing }: { readonly standing: Standing }) {
@@ -87,7 +87,7 @@ export function StandTop({
       return (
         <>
           <Headline className="mt-4">{`You are cut off from ${apart}.`}</Headline>
-          {!mine.canWrite && <Say>{`Nobody here can write.${mine.why === null ? "" : ` ${mine.why}.`}`}</Say>}
+          {!mine.canWrite && <Say>{heldUpWords(standing.cut)}</Say>}
         </>
       );
     }
@@ -99,6 +99,14 @@ export function StandTop({
         </>
       );
   }
+}
+
+/** Why a side saves nothing; its customers may be luckier than its sites. */
+function heldUpWords({ mine, others, hasSite }: Cut): string {
+  const serving = others.find(({ canWrite }) => canWrite);
+  if (!hasSite && serving !== undefined)
+    return `No site here can save. Your app may find ${sideInside(serving.name)}.`;
+  return `Nobody here can write.${mine.why === null ? "" : ` ${mine.why}.`}`;
 }
 
 /** What whoever cannot write is waiting for. */

@@ -1,3 +1,4 @@
+import { isServedAcross } from "@/lib/protocol/deciders";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { SidePicture } from "@/lib/protocol/lab/lesson";
 import type { PodPicture } from "@/lib/protocol/lab/picture";
@@ -7,6 +8,8 @@ export type Cut = {
   readonly sides: readonly SidePicture[];
   readonly mine: SidePicture;
   readonly others: readonly SidePicture[];
+  /** The links of a site are its city's only ways out. A city without one may be led to a site on any side. */
+  readonly hasSite: boolean;
 };
 
 /** How this city stands in its cluster: it colours the phone and gives it its headline. */
@@ -30,9 +33,7 @@ export function onlyServer(pod: PodPicture | null): string | null {
 export function standingOf(pod: PodPicture | null, city: SiteId, leads: boolean): Standing {
   if (pod === null) return { is: "plain" };
   const { mode } = pod.view.cluster;
-  const mine = pod.sides.find(({ cities }) => cities.includes(city));
-  const cut =
-    mine === undefined ? null : { sides: pod.sides, mine, others: pod.sides.filter((side) => side !== mine) };
+  const cut = cutSeenFrom(pod, city);
   // Where every city writes, leading means nothing.
   if (leads && mode !== "active-active" && mode !== "quorum")
     return { is: "leads", alone: mode === "single", cut };
@@ -43,6 +44,14 @@ export function standingOf(pod: PodPicture | null, city: SiteId, leads: boolean)
     return { is: "dark", only: onlyServer(pod), next: next?.id ?? null };
   }
   return cut === null ? { is: "plain" } : { is: "cut", cut };
+}
+
+function cutSeenFrom({ sides, sites }: PodPicture, city: SiteId): Cut | null {
+  const side = sides.find(({ cities }) => cities.includes(city));
+  if (side === undefined) return null;
+  const hasSite = sites.some(({ id }) => id === city);
+  const mine = hasSite && isServedAcross(side) ? { ...side, canWrite: false } : side;
+  return { sides, mine, others: sides.filter((other) => other !== side), hasSite };
 }
 
 /** The sides of a cut as this city sees them; null while the network is whole. */

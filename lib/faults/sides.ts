@@ -118,8 +118,11 @@ function sidesWords({ sides }: PodPicture): string | null {
     return `${nameAll(writing)} go on writing, and none hears what the ${sides.length === 2 ? "other" : "others"} saved.`;
   return [
     ...(writing.length > 0 ? [`${nameAll(writing)} can write.`] : []),
-    ...(served.length === 1 ? [`${nameAll(served)} is still served, and copies nothing.`] : []),
-    ...(served.length > 1 ? [`${nameAll(served)} are still served, and copy nothing.`] : []),
+    ...(served.length > 0
+      ? [
+          `${nameAll(served)} ${served.length === 1 ? "copies" : "copy"} nothing; only cities without a site are still served.`,
+        ]
+      : []),
     ...reasons.map((reason) => {
       const alike = silent.filter(({ why }) => why === reason);
       return `${nameAll(alike)} cannot${reason === null ? "" : `: ${toldFrom(reason)}`}.`;

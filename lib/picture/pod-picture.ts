@@ -34,7 +34,7 @@ export type PodNow = {
   readonly held: ReadonlySet<SiteId>;
   /** Cities that use the pod without being in it, and the site that each asks. */
   readonly customers: ReadonlyMap<SiteId, SiteId>;
-  /** Everybody writes as a customer of the application, whom no cut between cities holds up. */
+  /** Everybody writes as a customer of the application. A cut between sites then holds up only their own cities. */
   readonly isRouted: boolean;
   /** Sites whose engine runs and can be reached from outside the pod's own network. */
   readonly running: ReadonlySet<SiteId>;
@@ -226,10 +226,11 @@ function judgedSides(sides: readonly SideSaved[], sources: SideSources): SidePic
   });
   const { reached } = sources;
   if (reached === null) return judged;
-  // A customer can use a leader on either side, but only one that the edge reaches.
+  // A city without a site can use a leader on either side, if the edge reaches it; one with a site is behind the cut.
   const canWrite = judged.some((side) => side.canWrite && side.leaders.some((site) => reached.has(site)));
   const why = canWrite ? null : "No customer reaches its leader";
-  return judged.map((side) => ({ ...side, canWrite, why: side.why ?? why }));
+  const hasCustomers = ({ cities }: SidePicture) => cities.some((city) => sources.customers.has(city));
+  return judged.map((side) => (hasCustomers(side) ? { ...side, canWrite, why: side.why ?? why } : side));
 }
 
 function leadersOf({ sites }: SideSaved, { view, roles, refusals }: SideSources): SiteId[] {

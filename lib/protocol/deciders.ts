@@ -58,9 +58,9 @@ export function hasNoLog({ mode, merge }: { readonly mode: string; readonly merg
 }
 
 /**
- * True for a side of a cut that has no leader and whose clients can write all the same, since they reach a leader on
- * another side.
+ * True for a side of a cut whose sites cannot write, and whose cities without a site can all the same, since they reach
+ * a leader on another side.
  */
-export function isServedAcross({ canWrite, leaders }: SidePicture): boolean {
-  return canWrite && leaders.length === 0;
+export function isServedAcross({ canWrite, why }: SidePicture): boolean {
+  return canWrite && why !== null;
 }

@@ -30,10 +30,10 @@ test("of a cut one is told who can write, and why the others cannot, once for al
       silent("Lima", "2 of the 5 that decide"),
     ),
   ).toBe("South can write. North and Lima cannot: 2 of the 5 that decide.");
-  const served = { leaders: [] };
+  const served = { leaders: [], why: "Nobody leads here" };
   expect(
     told(aSide("The rest", [mumbai]), aSide("Lima", [lima], served), aSide("Lagos", [lagos], served)),
-  ).toBe("The rest can write. Lima and Lagos are still served, and copy nothing.");
+  ).toBe("The rest can write. Lima and Lagos copy nothing; only cities without a site are still served.");
   expect(told(aSide("North", [tokyo]), aSide("South", [lima, lagos]))).toBe(
     "North and South go on writing, and none hears what the other saved.",
   );

@@ -13,13 +13,20 @@ const all: SideSources = {
   ...{ customers: new Map(), reached: null, nowMs: 10_000 },
 };
 
-test("whoever asks as a customer reaches a leader across the cut, as long as one can save", () => {
+test("a city without a site reaches a leader across the cut, as long as one can save", () => {
   const able = (sources: SideSources) => sidePictures([alone, rest], sources).map((side) => side.canWrite);
   expect(able(all)).toEqual([true, false]);
-  expect(able({ ...all, reached: new Set([mumbai, london, lagos]) })).toEqual([true, true]);
-  expect(able({ ...all, reached: new Set([mumbai]), roles: new Map() })).toEqual([false, false]);
+  const reached = new Set([mumbai, london, lagos]);
+  // The people of London and Lagos have no way out but the links that are cut.
+  expect(able({ ...all, reached })).toEqual([true, false]);
+  const customers = new Map([
+    ["pune", mumbai],
+    ["paris", london],
+  ] as [SiteId, SiteId][]);
+  expect(able({ ...all, customers, reached })).toEqual([true, true]);
+  expect(able({ ...all, customers, reached: new Set([mumbai]), roles: new Map() })).toEqual([false, false]);
   // Cut off from its customers too, it says yes to nobody.
-  expect(able({ ...all, reached: new Set([london, lagos]) })).toEqual([false, false]);
+  expect(able({ ...all, customers, reached: new Set([london, lagos]) })).toEqual([false, false]);
 });
 
 test("a part in which nobody is left is no side of a rift: the others are the whole room", () => {
