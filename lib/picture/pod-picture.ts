@@ -2,7 +2,7 @@ import type { CoordinatorSnapshot, SiteBelief } from "../coordinator/types";
 import type { Cut, SideSaved } from "../history/outages/cuts";
 import { type Meeting, meetingSentence, plainMeeting } from "../history/writes/meetings";
 import { everySiteWrites, isCertified, votersOf } from "../protocol/deciders";
-import { type FaultState, isSevered, siteCondition } from "../protocol/faults";
+import { type FaultState, isSevered, siteCondition, slowedMsOf } from "../protocol/faults";
 import type { PodId, SiteId } from "../protocol/ids";
 import type { SidePicture } from "../protocol/lab/lesson";
 import type {
@@ -120,6 +120,7 @@ function sidesFrom(now: PodNow) {
   return {
     ...{ view: coordinator.view, roles: new Map([...believed, ...roles]), refusals, customers, nowMs },
     reached: isRouted ? new Set(inReach) : null,
+    slowedMs: slowedMsOf(faults),
   };
 }
 
@@ -203,6 +204,8 @@ export type SideSources = {
   readonly customers: ReadonlyMap<SiteId, SiteId>;
   /** The sites that the application's customers reach; null where everybody writes in a city of their own. */
   readonly reached: ReadonlySet<SiteId> | null;
+  /** By how much injected delays may lengthen an answer: a slow one is no outage. */
+  readonly slowedMs: number;
   readonly nowMs: number;
 };
 
@@ -246,7 +249,7 @@ function leadersOf({ sites }: SideSaved, { view, roles, refusals }: SideSources)
  */
 function whyNot(side: SideSaved, leaders: readonly SiteId[], sources: SideSources): string | null {
   const { sites, lastMs } = side;
-  const { view, refusals, nowMs } = sources;
+  const { view, refusals, slowedMs, nowMs } = sources;
   const { members, cluster } = view;
   const present = sites.filter((site) => refusals.has(site));
   if (present.length === 0) return "Nobody is left here";
@@ -261,7 +264,7 @@ function whyNot(side: SideSaved, leaders: readonly SiteId[], sources: SideSource
   if (leaders.length === 0) return "Nobody leads here";
   // Every write waits for its replicas for a moment, and the site then names them as a reason. Right after a saved
   // write that is no refusal.
-  if (lastMs !== null && nowMs - lastMs < justNowMs) return null;
+  if (lastMs !== null && nowMs - lastMs < justNowMs + 2 * slowedMs) return null;
   const reasons = leaders.map((site) => refusals.get(site) ?? null);
   return reasons.includes(null) ? null : (reasons[0] ?? null);
 }

@@ -54,6 +54,13 @@ export function isSevered(faults: FaultState, from: NodeId, to: NodeId): boolean
   return cut || pulled;
 }
 
+/** By how much injected delays may lengthen an answer, in ms. */
+export function slowedMsOf({ links, sites }: FaultState): number {
+  const ways = links.map(({ condition }) => 2 * condition.delayMs);
+  const disks = sites.map(({ condition }) => condition.diskDelayMs);
+  return Math.max(0, ...ways) + Math.max(0, ...disks);
+}
+
 export function isHealthyLink(condition: LinkCondition): boolean {
   return isSame(condition, healthyLink);
 }

@@ -1,7 +1,7 @@
 import { faultsAfter } from "../../faults/holding";
 import { type Side, sidesOf } from "../../faults/sides";
 import { everySiteWrites } from "../../protocol/deciders";
-import { type FaultState, noFaults } from "../../protocol/faults";
+import { type FaultState, noFaults, slowedMsOf } from "../../protocol/faults";
 import type { SiteId } from "../../protocol/ids";
 import type { ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
@@ -100,11 +100,7 @@ export function createCuts(cities: readonly City[]): Cuts {
     fast: () => fast,
     slow: () => slow,
     gone: () => [...gone],
-    slowedMs() {
-      const links = faults.links.map(({ condition }) => 2 * condition.delayMs);
-      const disks = faults.sites.map(({ condition }) => condition.diskDelayMs);
-      return Math.max(0, ...links) + Math.max(0, ...disks);
-    },
+    slowedMs: () => slowedMsOf(faults),
   };
 }
 

@@ -10,7 +10,7 @@ const all: SideSources = {
   view: viewOf("postgres-async", "mumbai"),
   roles: new Map([[mumbai, "primary"]]),
   refusals: new Map([mumbai, london, lagos].map((site) => [site, null])),
-  ...{ customers: new Map(), reached: null, nowMs: 10_000 },
+  ...{ customers: new Map(), reached: null, slowedMs: 0, nowMs: 10_000 },
 };
 
 test("a city without a site reaches a leader across the cut, as long as one can save", () => {
@@ -32,4 +32,11 @@ test("a city without a site reaches a leader across the cut, as long as one can 
 test("a part in which nobody is left is no side of a rift: the others are the whole room", () => {
   const refusals = new Map([london, lagos].map((site) => [site, null]));
   expect(sidePictures([alone, rest], { ...all, refusals })).toEqual([]);
+});
+
+test("a leader that waits for disks which were slowed on purpose can still write", () => {
+  const refusals = new Map([...all.refusals, [mumbai, "Writes wait until readers at London see them."]]);
+  const canWrite = (slowedMs: number, nowMs: number) =>
+    sidePictures([alone, rest], { ...all, refusals, slowedMs, nowMs })[0]?.canWrite;
+  expect([canWrite(0, 11_600), canWrite(1500, 11_600), canWrite(1500, 15_000)]).toEqual([false, true, false]);
 });
