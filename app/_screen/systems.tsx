@@ -120,7 +120,11 @@ function Row({
     { value: result.lostWrites, text: lost, isLoss: result.lostWrites > 0 },
     { value: result.staleReads, text: String(result.staleReads), isLoss: false },
     hasSpeed
-      ? { value: isSlow(result) ? saveMs : 0, text: (saveMs / 1000).toFixed(1), isLoss: false }
+      ? {
+          value: isSlow(result) ? saveMs : 0,
+          text: (saveMs / 1000).toFixed(saveMs < 95 ? 2 : 1),
+          isLoss: false,
+        }
       : { value: result.conflicts, text: String(result.conflicts), isLoss: false },
   ];
   return (

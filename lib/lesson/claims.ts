@@ -128,10 +128,10 @@ export const claims: readonly Claim[] = [
   {
     says: "The name is pointed at the new leader, and traffic follows.",
     acts: ["by-name"],
-    measured: ({ downMs, customersWaitMs = null }) =>
-      customersWaitMs === null || downMs === 0
+    measured: ({ phases, customersWaitMs = null }) =>
+      customersWaitMs === null || phases === null
         ? null
-        : `It leads after ${seconds(downMs)}, and is found after ${seconds(customersWaitMs)}: names are remembered.`,
+        : `It leads after ${seconds(phases.noticedMs + phases.decidedMs)}, and is found after ${seconds(customersWaitMs)}: names are remembered.`,
   },
   {
     says: "Only the leader takes writes.",

@@ -37,7 +37,9 @@ export function linesOf(value: Json): readonly Line[] {
  */
 export function linesOfOthers(view: RunningSeat, key: string): readonly Line[] {
   const isOwn = key.endsWith(`-${view.site}`);
-  if (!isOwn || view.part !== "site" || view.podPicture?.view.cluster.readFrom !== "local") return [];
+  const readFrom = view.podPicture?.view.cluster.readFrom;
+  // A token holds a read back for the reader's own writes only.
+  if (!isOwn || view.part !== "site" || (readFrom !== "local" && readFrom !== "token")) return [];
   const pages = key.slice(0, -view.site.length);
   return Object.entries(view.engine.keys)
     .filter(([other]) => other !== key && other.startsWith(pages))

@@ -131,7 +131,7 @@ const burntDisk: ActInput = {
   say: {
     predict: "One server again. This time it comes back with an empty disk.",
     break: "Fire in the data centre.",
-    see: "It is back, and it knows of nothing. Vote, and look at the total.",
+    see: "It is back, and it knows of nothing. What does your phone say of your votes?",
     explain: "Being there is one thing. Still having your data is another.",
   },
   predict: {

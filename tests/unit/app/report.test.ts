@@ -61,6 +61,10 @@ test("a textbook's claim stands beside what this class measured, and is left out
     measuredClaims([{ id, result: aResult(result) }]).map(({ measured }) => measured);
   expect(measuredIn("by-itself", { nearMs: 4, farMs: 61 })).toEqual(["61 ms there, 4 ms beside the leader."]);
   expect(measuredIn("by-itself", { nearMs: 55, farMs: 41 })).toEqual([]);
+  const phases = { noticedMs: 3100, decidedMs: 100, savedMs: 1200 };
+  expect(measuredIn("by-name", { downMs: 4400, phases, customersWaitMs: 9500 })).toContain(
+    "It leads after 3.2 s, and is found after 9.5 s: names are remembered.",
+  );
   expect(measuredIn("nobody-takes-over", { writers: 5, saved: 80 })).toContain(
     "5 cities took writes, and each has to store all 80.",
   );

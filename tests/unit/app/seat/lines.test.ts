@@ -13,6 +13,10 @@ test("where every city has a page of its own, a neighbour's line is shown once t
   const quorum = siteSeat("tokyo", lab([pod("cassandra-one", null)]), { engine: { keys } });
   expect(linesOfOthers(quorum, "page-tokyo")).toEqual([{ text: "Hello", by: "lima", isLost: false }]);
   expect(linesOfOthers(quorum, "page")).toEqual([]);
+  const copied = pod("postgres-async", "lima");
+  const view = { ...copied.view, cluster: { ...copied.view.cluster, readFrom: "token" as const } };
+  const withToken = siteSeat("tokyo", lab([{ ...copied, view }]), { engine: { keys } });
+  expect(linesOfOthers(withToken, "page-tokyo")).toHaveLength(1);
   // A copy that nobody may read says nothing about what is saved.
   const asksTheLeader = siteSeat("tokyo", lab([pod("etcd-raft", "lima")]), { engine: { keys } });
   expect(linesOfOthers(asksTheLeader, "page-tokyo")).toEqual([]);
