@@ -1,13 +1,14 @@
-import { isCertified, votersOf } from "@/lib/protocol/deciders";
+import { votersOf } from "@/lib/protocol/deciders";
 import { linkCondition } from "@/lib/protocol/faults";
 import type { SidePicture } from "@/lib/protocol/lab/lesson";
-import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import type { LabPicture, PodPicture, SitePicture } from "@/lib/protocol/lab/picture";
 import { isHere } from "@/lib/protocol/view";
 import { clockTime } from "../_kit/format";
 import { useTicking } from "../_kit/use-store";
 import { CitiesAloud } from "../_map/marks";
 import { leadersOf, mapOf } from "../_map/of-lab";
 import { WorldMap } from "../_map/world-map";
+import { decidersWords } from "../_site/majority";
 import { namesOf } from "../_site/names";
 import { ActFoot, Headline, Wall } from "./wall";
 import { countWord, riftHeadline, unitOf } from "./words";
@@ -57,12 +58,21 @@ export function calmHeadline(pod: PodPicture, cities: LabPicture["cities"] = [])
     const few = voters.length < pod.view.members.length ? ` ${countWord(voters.length)} decide.` : "";
     return `${leader} leads.${few}`;
   }
-  const writers = leadersOf(pod).length;
-  if (writers === 0) return "Nobody leads.";
+  const writers = leadersOf(pod);
+  if (writers.length === 0) return "Nobody leads.";
   const apartMs = apartOf(pod);
   if (apartMs >= feltMs) return `The cities are ${(apartMs / 1000).toFixed(1)} s apart.`;
-  const hasCustomers = cities.some(({ part, isHere }) => part === "customer" && isHere);
-  return hasCustomers ? `${countWord(writers)} cities take writes.` : "Every city takes writes.";
+  const gone = pod.sites.filter((site) => writers.includes(site.id) && !isHere(site));
+  if (gone.length > 0) return goneWords(gone, writers.length);
+  const hasCustomers = cities.some((city) => city.part === "customer" && city.isHere);
+  return hasCustomers ? `${countWord(writers.length)} cities take writes.` : "Every city takes writes.";
+}
+
+/** Where all write, a city that dies changes nothing else that the wall could tell of. */
+function goneWords([first, ...more]: readonly SitePicture[], writers: number): string {
+  if (1 + more.length === writers) return "Every city is gone.";
+  const who = more.length === 0 ? `${first?.city} is` : `${countWord(1 + more.length)} cities are`;
+  return `${who} gone. The others go on.`;
 }
 
 /** A distance that a hand feels: it is what the act is about then. */
@@ -133,36 +143,6 @@ function OnePod({ lab, pod }: { readonly lab: LabPicture; readonly pod: PodPictu
       <CitiesAloud cities={cities} />
     </section>
   );
-}
-
-type Deciders = { readonly near: number; readonly all: number };
-
-/** Where a majority decides, how many of it are among these cities. */
-function decidersAmong(cities: readonly string[], { view, sites }: PodPicture): Deciders | null {
-  if (view.cluster.mode !== "consensus" && !isCertified(view.cluster)) return null;
-  const voters = votersOf(view);
-  const near = sites.filter((site) => isHere(site) && cities.includes(site.id) && voters.includes(site.id));
-  return { near: near.length, all: voters.length };
-}
-
-/** That one number says which side goes on. */
-function decidersWords({ cities }: SidePicture, pod: PodPicture): string | null {
-  const deciders = decidersAmong(cities, pod);
-  return deciders && `${deciders.near} of the ${deciders.all} that decide`;
-}
-
-/** Why nobody can be chosen to lead: those who decide are nowhere more than half. Null where somebody can. */
-export function noMajorityWords(pod: PodPicture): string | null {
-  const { sides, sites } = pod;
-  const parts = sides.length > 0 ? sides.map(({ cities }) => cities) : [sites.map(({ id }) => id)];
-  const largest = parts
-    .flatMap((cities) => decidersAmong(cities, pod) ?? [])
-    .reduce<Deciders | null>((a, b) => (a !== null && a.near >= b.near ? a : b), null);
-  if (largest === null || 2 * largest.near > largest.all) return null;
-  const { near, all } = largest;
-  return sides.length > 0
-    ? `Neither side has more than ${near} of the ${all} that decide.`
-    : `${near} of the ${all} that decide are left: no majority.`;
 }
 
 /** The number that stands for a side: those that decide, why it cannot write, or what it has saved. */

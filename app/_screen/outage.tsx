@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "react";
+import { whomAllWaitFor } from "@/lib/picture/hints";
 import type { Cluster } from "@/lib/protocol/cluster";
 import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
 import { useTicking } from "../_kit/use-store";
@@ -6,7 +7,7 @@ import { CitiesAloud } from "../_map/marks";
 import { mapOf } from "../_map/of-lab";
 import type { MapCity, MapLink } from "../_map/parts";
 import { WorldMap } from "../_map/world-map";
-import { noMajorityWords } from "./live-map";
+import { noMajorityWords } from "../_site/majority";
 import { ActFoot, Headline, Wall } from "./wall";
 
 /** Who takes over, where that is not decided by itself. */
@@ -105,7 +106,7 @@ export function Outage(props: OutageProps) {
             cities={shown}
             links={links}
             room={{ top: 1.2, right: 2.7, bottom: 3.2, left: 2.7 }}
-            foot={<ActFoot lab={lab} right={leader === undefined ? "" : news} />}
+            foot={<ActFoot lab={lab} right={whomAllWaitFor(pod) ?? (leader === undefined ? "" : news)} />}
           />
           <CitiesAloud cities={cities} />
         </div>

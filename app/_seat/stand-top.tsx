@@ -110,7 +110,8 @@ function heldUpWords({ mine, others, hasSite }: Cut): string {
 }
 
 /** What whoever cannot write is waiting for. */
-function hopeWords({ only, next }: Extract<Standing, { is: "dark" }>, nameOf: NameOf): string {
+function hopeWords({ only, next, noMajority }: Extract<Standing, { is: "dark" }>, nameOf: NameOf): string {
   if (only !== null) return `Everything was in ${nameOf(only)}, and nobody can take over.`;
+  if (noMajority !== null) return noMajority;
   return next === null ? "Somebody has to take over." : `${nameOf(next)} leads now, and is not found yet.`;
 }

@@ -2,6 +2,7 @@ import { isServedAcross } from "@/lib/protocol/deciders";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { SidePicture } from "@/lib/protocol/lab/lesson";
 import type { PodPicture } from "@/lib/protocol/lab/picture";
+import { noMajorityWords } from "../_site/majority";
 
 /** A cut network as one city sees it. */
 export type Cut = {
@@ -20,9 +21,14 @@ export type Standing =
   | { readonly is: "cut"; readonly cut: Cut }
   /**
    * No city can write, on whatever side of a cut. `only`: the one that held everything, where there was one. `next`:
-   * who leads already, while nobody has found the way there.
+   * who leads already, while nobody has found the way there. `noMajority`: why nobody can be chosen, as the wall says it.
    */
-  | { readonly is: "dark"; readonly only: string | null; readonly next: string | null };
+  | {
+      readonly is: "dark";
+      readonly only: string | null;
+      readonly next: string | null;
+      readonly noMajority: string | null;
+    };
 
 /** The city that holds everything, where a system is one server. */
 export function onlyServer(pod: PodPicture | null): string | null {
@@ -41,7 +47,7 @@ export function standingOf(pod: PodPicture | null, city: SiteId, leads: boolean)
   if (pod.outage !== null && pod.outage.firstOkMs === null) {
     const next =
       cut === null ? pod.sites.find(({ id, status }) => id === pod.view.primary && status === "alive") : null;
-    return { is: "dark", only: onlyServer(pod), next: next?.id ?? null };
+    return { is: "dark", only: onlyServer(pod), next: next?.id ?? null, noMajority: noMajorityWords(pod) };
   }
   return cut === null ? { is: "plain" } : { is: "cut", cut };
 }

@@ -1,6 +1,7 @@
 import { Link } from "lucide-react";
 import { lazy, Suspense, useEffect, useState } from "react";
 import { repairsOf } from "@/lib/faults/reducer";
+import { whomAllWaitFor } from "@/lib/picture/hints";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { PodPicture } from "@/lib/protocol/lab/picture";
 import type { SoloState } from "@/lib/tools/solo/desk";
@@ -142,7 +143,9 @@ export function SoloBar({
 
 function hintOf(pod: PodPicture, line: CutLine | null): string {
   if (line !== null) return "Both sides are named at the line. Escape takes it away.";
-  return pod.hints[0] ?? pod.waitingFor ?? "Click a city, or drag a line across the map.";
+  return (
+    whomAllWaitFor(pod) ?? pod.hints[0] ?? pod.waitingFor ?? "Click a city, or drag a line across the map."
+  );
 }
 
 /** The place in the file where a run stands as its link. */

@@ -34,21 +34,32 @@ export function hintsFor(
   return hints;
 }
 
-/**
- * After a change of system every site copies the seed (C62). Where all that are here wait for that copy, it never comes
- * by itself, and somebody has to be told what helps.
- */
-export function whyAllWait(pod: {
+type Copying = {
   readonly view: Pick<View, "seed">;
   readonly sites: readonly Pick<SitePicture, "id" | "city" | "status" | "role">[];
-}): string | null {
-  const seed = pod.sites.find(({ id }) => id === pod.view.seed);
-  const here = pod.sites.filter(isHere);
-  if (seed === undefined || here.length === 0 || here.some(({ role }) => role !== "rebuilding")) return null;
-  const help = here.includes(seed)
-    ? "has lost its data. Bring back whoever is missing"
-    : "is gone. Bring it back";
-  return `Everybody waits for a copy from ${seed.city}, which ${help}, or empty every city.`;
+};
+
+/** After a change of system every site copies the seed (C62). Where all that are here wait for that copy, it never comes by itself. */
+function awaitedSeed({ view, sites }: Copying) {
+  const here = sites.filter(isHere);
+  const isStuck = here.length > 0 && here.every(({ role }) => role === "rebuilding");
+  return isStuck ? sites.find(({ id }) => id === view.seed) : undefined;
+}
+
+const waitsFor = (city: string) => `Everybody waits for a copy from ${city}`;
+
+/** For whoever looks on: whom a pod waits for in vain; null where it does not. */
+export function whomAllWaitFor(pod: Copying): string | null {
+  const seed = awaitedSeed(pod);
+  return seed === undefined ? null : `${waitsFor(seed.city)}.`;
+}
+
+/** The same for whoever can help. */
+export function whyAllWait(pod: Copying): string | null {
+  const seed = awaitedSeed(pod);
+  if (seed === undefined) return null;
+  const help = isHere(seed) ? "has lost its data. Bring back whoever is missing" : "is gone. Bring it back";
+  return `${waitsFor(seed.city)}, which ${help}, or empty every city.`;
 }
 
 function aroundHint(

@@ -278,6 +278,9 @@ test("a change of system outlives the disk of the only city that has its data ye
   await command(server, scene.lab, { do: "crash", site: seed.site, disk: "lost" });
   await command(server, scene.lab, { do: "heal" });
   await expect(scene.console.locator("body")).toContainText("which is gone. Bring it back");
+  const wall = await context.newPage();
+  await wall.goto(`${server.origin}/screen/${scene.lab.code}`);
+  await expect(wall.locator("body")).toContainText("Everybody waits for a copy from");
   await command(server, scene.lab, { do: "restart", site: seed.site });
   await putUntilOk(seed, "after", 1);
   for (const tab of scene.tabs) await until(tab, "has both", ({ keys }) => "kept" in keys && "after" in keys);

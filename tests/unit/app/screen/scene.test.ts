@@ -94,6 +94,15 @@ test("the wall tells of a clock that is wrong, and of customers that they take n
   expect(calmHeadline(everywhere, [aCity(london)])).toBe("Every city takes writes.");
   const served = aCity("lima" as SiteId, { part: "customer", servedBy: lagos });
   expect(calmHeadline(everywhere, [aCity(london), served])).toBe("Three cities take writes.");
+  const without = (count: number) => ({
+    ...everywhere,
+    sites: writers.map((site, i) => (i < count ? { ...site, status: "dead" as const } : site)),
+  });
+  expect([1, 2, 3].map((count) => calmHeadline(without(count)))).toEqual([
+    `${writers[0]?.city} is gone. The others go on.`,
+    "Two cities are gone. The others go on.",
+    "Every city is gone.",
+  ]);
   const far = reduceFaults(
     noFaults,
     { do: "link", from: london, to: lagos, delayMs: 500, oneWay: false },

@@ -97,7 +97,13 @@ test("a phone has the colour of what its city is", () => {
   const outage = { lastOkMs: 50_000, firstOkMs: null, failed: 4 };
   expect(colour(pod("postgres-async", null, { sides: sides(), outage }), "sydney")).toBe("dark");
   expect(standingOf(pod("postgres-async", "mumbai", { outage }), site("tokyo"), false)).toEqual({
-    ...{ is: "dark", only: null, next: "mumbai" },
+    ...{ is: "dark", only: null, next: "mumbai", noMajority: null },
+  });
+  // Nobody is told that somebody will take over where nobody can.
+  const agreed = pod("etcd-raft", null, { outage });
+  const sites = agreed.sites.map((each, i) => (i === 0 ? each : { ...each, status: "dead" as const }));
+  expect(standingOf({ ...agreed, sites }, site("tokyo"), false)).toMatchObject({
+    noMajority: expect.stringMatching(/^1 of the \d+ that decide are left: no majority\.$/),
   });
   // Where every city writes, nobody leads.
   expect(colour(pod("dynamodb-global-tables", null), "tokyo", true)).toBe("plain");
