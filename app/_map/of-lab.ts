@@ -18,7 +18,9 @@ type MapFacts = {
 export function mapOf(cities: readonly CityPicture[], pod: PodPicture | null): MapFacts {
   if (pod === null)
     return { cities: cities.filter(({ isHere }) => isHere).map(inLobby), links: [], sides: [] };
-  const customers = cities.filter(({ part, isHere }) => part === "customer" && isHere);
+  const customers = cities
+    .filter(({ part, isHere }) => part === "customer" && isHere)
+    .map((city) => movedOn(city, pod));
   const sites = pod.sites.filter(({ status }) => status !== "empty");
   const bots = new Set(cities.flatMap(({ site, isBot }) => (isBot ? site : [])));
   const leaders = leadersOf(pod);
@@ -71,6 +73,14 @@ export function leadersOf(pod: PodPicture): readonly string[] {
   if (sides.length > 0) return sides.flatMap(({ leaders }) => leaders);
   if (pod.view.primary !== null) return [pod.view.primary];
   return pod.sites.filter(({ role, status }) => role === "primary" && status !== "empty").map(({ id }) => id);
+}
+
+/** A customer whose site is gone is served by the leader, once there is a living one. */
+function movedOn(customer: CityPicture, { sites, view }: PodPicture): CityPicture {
+  const isThere = (id: string | null) => sites.some((site) => site.id === id && isHere(site));
+  return !isThere(customer.servedBy) && isThere(view.primary)
+    ? { ...customer, servedBy: view.primary }
+    : customer;
 }
 
 function inLobby(city: CityPicture): MapCity {

@@ -25,9 +25,10 @@ export function explanationOf(
 
 /** Who decided and how the break had parted them; null where no majority decides, or all of it was together. */
 export function decidingOf(result: ActResult, pod: PodPicture | null): Deciding | null {
-  const parts = pod && partsOf(result, pod);
   const needed = pod && neededOf(pod);
-  return parts === null || needed === null ? null : { parts, needed };
+  if (pod === null || needed === null) return null;
+  const parts = partsOf(result, pod, needed);
+  return parts && { parts, needed };
 }
 
 /** The same line of time that the student sees whose write it was. */
@@ -73,16 +74,18 @@ function learnedOn({ site, learned }: FastClock, nameOf: NameOf): Line | null {
 }
 
 /** Who could still speak to whom, by those whose word counts; null where everybody could. */
-function partsOf({ sides = [], gone = [] }: ActResult, { view }: PodPicture): Deciding["parts"] | null {
+function partsOf(
+  { sides = [], gone = [] }: ActResult,
+  { view }: PodPicture,
+  needed: number,
+): Deciding["parts"] | null {
   const voters = votersOf(view);
   const among = (sites: readonly string[]) => voters.filter((site) => sites.includes(site)).length;
-  if (sides.length > 0) return sides.map(({ name, sites }) => ({ name, count: among(sites) }));
+  const living = (name: string, count: number) => ({ name, count, canDecide: count >= needed });
+  if (sides.length > 0) return sides.map(({ name, sites }) => living(name, among(sites)));
   const away = among(gone);
   if (away === 0) return null;
-  return [
-    { name: "Still there", count: voters.length - away },
-    { name: "Gone", count: away },
-  ];
+  return [living("Still there", voters.length - away), { name: "Gone", count: away, canDecide: false }];
 }
 
 /** How many must agree on a write; null where that is not what decides. */
@@ -170,11 +173,11 @@ function Span({
 
 /** Those who decide, by the part in which the break had left them, and how many must agree. */
 type Deciding = {
-  readonly parts: readonly { readonly name: string; readonly count: number }[];
+  readonly parts: readonly { readonly name: string; readonly count: number; readonly canDecide: boolean }[];
   readonly needed: number;
 };
 
-/** Only a part that is large enough can decide. */
+/** Only a part that is there, and large enough, can decide. */
 function MajorityPicture({ parts, needed }: Deciding) {
   const all = parts.reduce((sum, { count }) => sum + count, 0);
   return (
@@ -183,8 +186,8 @@ function MajorityPicture({ parts, needed }: Deciding) {
         {countWord(needed)} of {all} must agree
       </h2>
       <ul className="grid grid-cols-[max-content_1fr] items-center gap-x-10 gap-y-5 text-[3.5rem] leading-none">
-        {parts.map(({ name, count }) => (
-          <li key={name} className={cx("contents", count >= needed ? "font-strong" : "text-muted")}>
+        {parts.map(({ name, count, canDecide }) => (
+          <li key={name} className={cx("contents", canDecide ? "font-strong" : "text-muted")}>
             <span>{name}</span>
             <span className="flex items-center gap-4">
               {Array.from({ length: count }, (_, i) => (
@@ -194,7 +197,7 @@ function MajorityPicture({ parts, needed }: Deciding) {
                   aria-hidden="true"
                   className={cx(
                     "size-14 shrink-0 rounded-full",
-                    count >= needed ? "bg-replica" : "border-5 border-outline",
+                    canDecide ? "bg-replica" : "border-5 border-outline",
                   )}
                 />
               ))}

@@ -30,7 +30,7 @@ export function FailoverResult({
   const isQuorum = pod?.view.cluster.mode === "quorum";
   const headline = resultHeadline(act, result, { unit, nameOf, isQuorum });
   const deciding = decidingOf(result, pod);
-  const isStuck = deciding?.parts.every(({ count }) => count < deciding.needed) === true;
+  const isStuck = deciding?.parts.every(({ canDecide }) => !canDecide) === true;
   const explanation = explanationOf(act, result, pod, nameOf);
   const leader = pod === null ? null : leaderOf(pod);
   const spans = isAboutSaving(act.asks, result, isQuorum) ? [] : spansOf(result, unit, leader);

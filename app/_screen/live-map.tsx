@@ -47,10 +47,12 @@ export function LiveMap({ lab, pod }: LiveProps) {
 
 export function calmHeadline(pod: PodPicture, cities: LabPicture["cities"] = []): string {
   const leader = leaderOf(pod);
-  const fast = pod.faults.sites.find(({ condition }) => condition.skewMs >= 1000);
+  const wrong = pod.faults.sites.find(({ condition }) => Math.abs(condition.skewMs) >= 1000);
   // A clock that is wrong is all that is wrong then, and nothing else on the wall would tell of it.
-  if (fast !== undefined)
-    return `${namesOf(pod)(fast.site)}’s clock is ${Math.round(fast.condition.skewMs / 1000)} s fast.`;
+  if (wrong !== undefined) {
+    const by = Math.round(wrong.condition.skewMs / 1000);
+    return `${namesOf(pod)(wrong.site)}’s clock is ${Math.abs(by)} s ${by > 0 ? "fast" : "slow"}.`;
+  }
   if (leader !== null) {
     if (pod.view.cluster.mode === "single") return `Everything is in ${leader}.`;
     if (isUnheard(pod)) return `${leader} leads. Its line is cut.`;

@@ -80,7 +80,7 @@ export const stripe2019: Outage = {
     say: {
       predict: "Stripe, 2019. Five cities have your votes, and three of them must agree on who leads.",
       break: "Two copies sleep, and nobody notices. Keep voting. Now the leader fails, too.",
-      see: "Two are awake. Why does neither of them lead?",
+      see: "The sleepers wake. Two were awake all along: why did neither of them lead?",
       explain: "A spare that has failed unnoticed costs nothing, until the day you need it.",
     },
     predict: {

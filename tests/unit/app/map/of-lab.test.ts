@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { mapOf } from "@/app/_map/of-lab";
 import type { SiteId } from "@/lib/protocol/ids";
-import { aPod, aSide, aSite } from "../../../pictures/a-lab";
+import { aCity, aPod, aSide, aSite } from "../../../pictures/a-lab";
 
 const [mumbai, london, lima] = ["mumbai", "london", "lima"] as SiteId[];
 const sites = [aSite(mumbai as SiteId, { role: "primary" }), aSite(london as SiteId), aSite(lima as SiteId)];
@@ -51,4 +51,14 @@ test("who votes and who learns have shapes of their own", () => {
   const { cities } = mapOf([], { ...pod, view: twoVote });
   expect(cities.map(({ state }) => state)).toEqual(["primary", "replica", "learner"]);
   expect(cities[2]?.says).toBe("Lima, replica, epoch 1, has no vote");
+});
+
+test("a customer's line leaves a dead site when somebody else leads, and not before", () => {
+  const pune = aCity("pune" as SiteId, { part: "customer", servedBy: mumbai as SiteId });
+  const dead = aPod([aSite(mumbai as SiteId, { role: "primary", status: "dead" }), ...sites.slice(1)]);
+  const servers = (primary: SiteId | undefined) =>
+    mapOf([pune], { ...dead, view: { ...dead.view, primary: primary ?? null } })
+      .links.filter(({ look }) => look === "serves")
+      .map(({ to }) => to);
+  expect([servers(mumbai), servers(london)]).toEqual([["mumbai"], ["london"]]);
 });

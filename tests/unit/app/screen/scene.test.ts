@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { decidingOf } from "@/app/_screen/explanation";
 import { calmHeadline, sideFigure } from "@/app/_screen/live-map";
 import { resultHeadline } from "@/app/_screen/result-words";
 import { sceneOf } from "@/app/_screen/scene";
@@ -111,6 +112,16 @@ test("the wall tells of a clock that is wrong, and of customers that they take n
   expect(calmHeadline({ ...everywhere, faults: far })).toBe("The cities are 0.5 s apart.");
   const faults = reduceFaults(noFaults, { do: "clock", site: london, skewMs: 5000 }, []);
   expect(calmHeadline({ ...everywhere, faults })).toBe("London’s clock is 5 s fast.");
+  const behind = reduceFaults(noFaults, { do: "clock", site: london, skewMs: -5000 }, []);
+  expect(calmHeadline({ ...everywhere, faults: behind })).toBe("London’s clock is 5 s slow.");
+});
+
+test("those who are gone decide nothing, however many they are", () => {
+  const deciding = decidingOf(aResult({ gone: [mumbai, london] }), aPod(three, {}, "etcd-raft"));
+  expect(deciding?.parts).toEqual([
+    { name: "Still there", count: 1, canDecide: false },
+    { name: "Gone", count: 2, canDecide: false },
+  ]);
 });
 
 test("every headline fits one line of the wall, and is as large as that allows", () => {
