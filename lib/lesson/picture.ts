@@ -4,7 +4,7 @@ import { citiesIn } from "./formation";
 import { type Act, type Gate, type Lesson, languageOf } from "./schema";
 import type { ActRun, LessonState, Progress } from "./state";
 import { systemWords } from "./system-words";
-import { goesOnAt, savedSince } from "./ticking";
+import { goesOnAt, isOutOfReach, savedSince } from "./ticking";
 import { nextWords, soonWords, untilWords } from "./words";
 import { functionsIn, taskOf, whoHasIt, writingAct } from "./written";
 
@@ -138,7 +138,7 @@ function waitingFor(act: Act, run: ActRun, progress: Progress | null): string | 
   if (progress === null || run.step === "predict" || run.step === "explain") return null;
   if (isForming(run, progress)) return "The cities are getting to know each other.";
   const gate = act.break[run.done]?.when;
-  return gate === undefined ? null : gateWords(gate, savedSince(run, progress));
+  return gate === undefined || isOutOfReach(gate, run) ? null : gateWords(gate, savedSince(run, progress));
 }
 
 function gateWords(gate: Gate, { saved, fromCities }: ReturnType<typeof savedSince>): string | null {

@@ -1,5 +1,6 @@
+import { citiesIn } from "./formation";
 import { performed, placesOf } from "./places";
-import type { Act, BreakVerb, Lesson } from "./schema";
+import type { Act, BreakVerb, Gate, Lesson } from "./schema";
 import type { ActRun, LessonCommand, LessonEventOf, LessonState, LessonTurn, Progress } from "./state";
 
 /** How long a break waits for a pod that does not begin to work. */
@@ -82,8 +83,15 @@ export function goesOnAt(act: Act, run: ActRun, progress: Progress): number | nu
   if (run.step === "predict" || run.step === "explain" || run.pod !== "at-work") return null;
   const line = act.break[run.done];
   if (line === undefined) return Math.max(run.sinceMs, run.lastMs) + act.seeMs;
-  const atMs = run.lastMs + line.afterMs;
+  const { afterMs, when } = line;
+  const waitMs = when !== undefined && isOutOfReach(when, run) ? Math.max(afterMs, when.byMs) : afterMs;
+  const atMs = run.lastMs + waitMs;
   return isDue(line, run, atMs, progress) ? atMs : null;
+}
+
+/** A class of two cannot write from three cities: only time opens that gate. */
+export function isOutOfReach({ fromCities }: Gate, { formation }: ActRun): boolean {
+  return fromCities > citiesIn(formation);
 }
 
 /** How much has been saved since the last line was performed, and by how many cities. */

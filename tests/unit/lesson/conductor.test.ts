@@ -342,3 +342,12 @@ test("every page can be told where a class is, at every step", () => {
     act: null,
   });
 });
+
+test("a class of two is not asked for a third city: it is told when the act goes on by itself", () => {
+  const room = createClass();
+  for (const atMs of [0, 5000]) room.send({ type: "next", atMs, here: here.slice(0, 2) });
+  room.tick(5100);
+  const progress: Progress = { leader: null, isReady: true, savedBy: { mumbai: 8, frankfurt: 8 } };
+  const { act } = lessonPicture(lesson, room.state(), { podBeganMs: 0, progress });
+  expect(act).toMatchObject({ waitingFor: null, goesOnMs: 20_100 });
+});
