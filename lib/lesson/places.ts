@@ -41,13 +41,21 @@ export function placesOf(
   };
 }
 
+/** The way in which a line is pushed over the map until half of the class lies behind it. */
+type Way = readonly [north: number, east: number];
+
 /** Across a map a line runs from west to east, or from north to south. */
-const lines: readonly ((a: GlobePoint, b: GlobePoint) => number)[] = [
-  (a, b) => a.lat - b.lat,
-  (a, b) => b.lat - a.lat,
-  (a, b) => a.lon - b.lon,
-  (a, b) => b.lon - a.lon,
+const straight: readonly Way[] = [
+  [1, 0],
+  [-1, 0],
+  [0, 1],
+  [0, -1],
 ];
+/** Tilted only to run between students. A map is some three times as wide as its cities lie high. */
+const tilted: readonly Way[] = [3, -3, 1, -1, 9, -9].flatMap((north): Way[] => [
+  [north, 1],
+  [north, -1],
+]);
 
 function smallerSide(
   sites: readonly PlacedSite[],
@@ -61,19 +69,21 @@ function smallerSide(
     // The side without the leader must be able to choose another.
     2 * watched.filter((site) => few.includes(site) === few.includes(leader)).length <=
       Math.max(1, watched.length);
-  const ends = lines.map((line) =>
-    half(
-      [...sites].sort(line).map(({ site }) => site),
-      deciding,
-    ),
-  );
+  const endsOf = (ways: readonly Way[]) => ways.map((way) => half(inRow(sites, way), deciding)).filter(isFit);
+  const ends = endsOf(straight);
   const most = sites.length >> 1;
   const fit = [
-    ...ends.filter(isFit).sort((a, b) => Number(partsStudents(b, sites)) - Number(partsStudents(a, sites))),
+    ...[...ends, ...endsOf(tilted)].filter((few) => partsStudents(few, sites)),
+    ...ends,
     half(around(sites, leader, watched, leaderIn === "many" ? "far" : "near"), deciding),
   ];
   const [first = []] = fit;
   return fit.find((few) => few.length <= most) ?? trimmed(first, deciding, most);
+}
+
+function inRow(sites: readonly PlacedSite[], [north, east]: Way): readonly SiteId[] {
+  const along = ({ lat, lon }: GlobePoint) => north * lat + east * lon;
+  return [...sites].sort((a, b) => along(a) - along(b)).map(({ site }) => site);
 }
 
 /** A few students among bots can compare their phones only where the line runs between them. */

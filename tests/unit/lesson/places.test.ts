@@ -74,8 +74,11 @@ test("the smaller side is the smaller one in the room too, wherever those who vo
 });
 
 test("a few students among ten bots find each other on both sides", () => {
+  const played = "virginia tokyo lagos sydney lima cape-town jakarta honolulu oregon sao-paulo".split(" ");
   for (const students of [2, 3, 4, 5]) {
-    const sites = sitesOf(students + 10).map((site, i) => ({ ...site, isBot: i >= students }));
+    const taken = sitesOf(students).map(({ site }) => site);
+    const bots = sitesOf(cities.length).filter(({ site }) => played.includes(site) && !taken.includes(site));
+    const sites = [...sitesOf(students), ...bots.map((site) => ({ ...site, isBot: true }))];
     const { $few } = placesOf(sites, { leader: null, cluster: plainOf["active-active"], chance: "act 1" });
     const apart = sitesOf(students).map(({ site }) => $few.includes(site));
     expect(new Set(apart), `${students} students`).toEqual(new Set([true, false]));
