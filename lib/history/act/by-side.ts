@@ -1,5 +1,7 @@
+import { covers, mergeVectors } from "../../clock/vector";
 import type { SiteId } from "../../protocol/ids";
 import type { ActResult } from "../../protocol/lab/lesson";
+import type { Vector } from "../../protocol/vector";
 import { type Cut, sideOf } from "../outages/cuts";
 import type { JudgedLoss } from "../writes/judge";
 import type { Write } from "../writes/write";
@@ -16,8 +18,9 @@ export type Saved = {
 };
 
 /**
- * Elements that one side of a cut removed and did not add again, and those that anybody removed after the heal.
- * Whether the merged value has them is the merge rule's decision, so none of them counts as lost.
+ * Elements that somebody removed, unless somebody who knew of that added them again before the heal. Whether the merged
+ * value has them is the merge rule's decision, so none of them counts as lost. What was known decides, not the order
+ * of the trace: live, the cities tell of their writes up to a second apart.
  */
 export function takenOutOf(
   cut: Cut | null,
@@ -25,16 +28,18 @@ export function takenOutOf(
   write: (op: string) => Write | undefined,
 ): readonly string[] {
   if (cut === null) return [];
-  const { sinceMs, healedMs } = cut;
-  const last = new Map<string, { readonly thing: string; readonly f: string }>();
-  for (const [op, { servedBy, atMs }] of saved) {
-    const { f, arg } = write(op) ?? {};
-    const isAfter = healedMs !== null && atMs > healedMs;
-    if (atMs < sinceMs || !(f === "remove" || (f === "add" && !isAfter))) continue;
-    const thing = String(arg);
-    last.set(`${isAfter ? "" : sideOf(cut, servedBy)?.name} ${thing}`, { thing, f });
-  }
-  return [...new Set([...last.values()].filter(({ f }) => f === "remove").map(({ thing }) => thing))];
+  const made = (f: string, untilMs = Number.POSITIVE_INFINITY) =>
+    [...saved].flatMap(([op, { atMs }]) => {
+      const one = write(op);
+      return one?.f === f && atMs <= untilMs ? { thing: String(one.arg), shadow: one.shadow } : [];
+    });
+  const removals = made("remove");
+  if (removals.length === 0) return [];
+  const knownToAdders = new Map<string, Vector>();
+  for (const { thing, shadow } of made("add", cut.healedMs ?? undefined))
+    knownToAdders.set(thing, mergeVectors(knownToAdders.get(thing) ?? {}, shadow));
+  const standing = removals.filter(({ thing, shadow }) => !covers(knownToAdders.get(thing) ?? {}, shadow));
+  return [...new Set(standing.map(({ thing }) => thing))];
 }
 
 /** What the votes of a cut network came to; `gone` are the saved writes that are lost. */
