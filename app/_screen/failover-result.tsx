@@ -7,7 +7,7 @@ import { SiteIcon } from "../_site/site-mark";
 import { decidingOf, explanationOf } from "./explanation";
 import { leaderOf } from "./live-map";
 import { isAboutSaving, resultHeadline } from "./result-words";
-import { ActFoot, fitted, inTurn, Wall } from "./wall";
+import { ActFoot, fitted, InTurn, inTurn, Wall } from "./wall";
 import { foundLaterMs, unitOf } from "./words";
 
 const most = 3;
@@ -43,11 +43,7 @@ export function FailoverResult({
           style={{ fontSize: fitted(headline, mistake === null ? 9.25 : 8.5) }}
           className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
         >
-          {headline.map((sentence, i) => (
-            <span key={sentence} className="in-turn block" style={inTurn(i)}>
-              {sentence}
-            </span>
-          ))}
+          <InTurn lines={headline} />
         </h1>
         <Seconds spans={isStuck ? [{ ms: result.downMs, words: "without a majority" }] : spans} />
         <div className="in-turn flex gap-20 portrait:flex-col" style={inTurn(3)}>

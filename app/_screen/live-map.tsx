@@ -56,6 +56,7 @@ export function calmHeadline(pod: PodPicture, cities: LabPicture["cities"] = [])
   if (leader !== null) {
     if (pod.view.cluster.mode === "single") return `Everything is in ${leader}.`;
     if (isUnheard(pod)) return `${leader} leads. Its line is cut.`;
+    if (hasSlowCopies(pod)) return `${leader} leads. Copies are slow.`;
     const voters = votersOf(pod.view);
     const few = voters.length < pod.view.members.length ? ` ${countWord(voters.length)} decide.` : "";
     return `${leader} leads.${few}`;
@@ -85,6 +86,10 @@ function apartOf({ faults, view }: PodPicture): number {
   const isCity = (node: string) => view.members.some((site) => site === node);
   const between = faults.links.filter(({ from, to }) => isCity(from) && isCity(to));
   return between.length === 0 ? 0 : Math.min(...between.map(({ condition }) => condition.delayMs));
+}
+
+function hasSlowCopies({ view, faults }: PodPicture): boolean {
+  return faults.sites.some(({ site, condition }) => site !== view.primary && condition.diskDelayMs >= feltMs);
 }
 
 /** True while the leader is well and only whoever watches it does not hear it. */

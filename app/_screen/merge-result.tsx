@@ -4,7 +4,7 @@ import type { LabPicture } from "@/lib/protocol/lab/picture";
 import { cx } from "../_kit/cx";
 import { textWidth } from "../_map/names";
 import { SiteIcon } from "../_site/site-mark";
-import { ActFoot, fitted, inTurn, Wall } from "./wall";
+import { ActFoot, fitted, InTurn, inTurn, Wall } from "./wall";
 import { listed } from "./words";
 
 type Merges = NonNullable<ActResult["merges"]>;
@@ -32,12 +32,7 @@ export function MergeResult({ lab, act }: { readonly lab: LabPicture; readonly a
       <main className="flex min-h-0 flex-1 flex-col justify-between gap-8 px-24 pt-12 pb-12 portrait:px-10">
         <p className="sr-only">{act.title}</p>
         <h1 className="-ml-1.5 font-strong text-[9.25rem] leading-[1.02] tracking-[-0.045em]">
-          {lines.map((line, i) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: three sentences in their order.
-            <span key={i} className="in-turn block" style={inTurn(i)}>
-              {line}
-            </span>
-          ))}
+          <InTurn lines={lines} />
         </h1>
         <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={inTurn(3)}>
           <Rule name="Last write wins" words={lwwWords(merges)}>
@@ -217,11 +212,7 @@ export function OwnMerge({
           style={{ fontSize: fitted(headline, 9.25) }}
           className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
         >
-          {headline.map((sentence, i) => (
-            <span key={sentence} className="in-turn block" style={inTurn(i)}>
-              {sentence}
-            </span>
-          ))}
+          <InTurn lines={headline} />
         </h1>
         <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={inTurn(3)}>
           {rules.map(({ of, name }) => (

@@ -62,6 +62,16 @@ function JoinWith({ code }: { readonly code: string }) {
 /** The n-th sentence of a result waits for those before it to be read. */
 export const inTurn = (n: number) => ({ animationDelay: `${n * 600}ms` });
 
+/** The lines of a result, one after the other. A line whose figure changes stays where it is, and does not come anew. */
+export function InTurn({ lines }: { readonly lines: readonly ReactNode[] }) {
+  return lines.map((line, i) => (
+    // biome-ignore lint/suspicious/noArrayIndexKey: a line is its place, whatever it says.
+    <span key={i} className="in-turn block" style={inTurn(i)}>
+      {line}
+    </span>
+  ));
+}
+
 /** The foot of an act: its number and name. Unless something is happening, at its right stands how to join. */
 export function ActFoot({
   lab,

@@ -3,7 +3,7 @@ import { decidingOf } from "@/app/_screen/explanation";
 import { calmHeadline, sideFigure } from "@/app/_screen/live-map";
 import { resultHeadline } from "@/app/_screen/result-words";
 import { sceneOf } from "@/app/_screen/scene";
-import { fitted } from "@/app/_screen/wall";
+import { fitted, InTurn } from "@/app/_screen/wall";
 import {
   failoverHeadline,
   foundLaterMs,
@@ -86,6 +86,18 @@ test("while nothing is broken the wall says who leads, and of one server that it
 test("a leader whose line to its watcher is cut leads on, and the wall says both", () => {
   const faults = reduceFaults(noFaults, { do: "cut", from: mumbai, to: "coordinator", oneWay: false }, []);
   expect(calmHeadline(aPod(three, { faults }))).toBe("Mumbai leads. Its line is cut.");
+});
+
+test("the wall tells of copies whose disks are slow, and not of the leader's own", () => {
+  const slowed = (site: SiteId) =>
+    calmHeadline(aPod(three, { faults: reduceFaults(noFaults, { do: "disk", site, delayMs: 1500 }, []) }));
+  expect([slowed(london), slowed(mumbai)]).toEqual(["Mumbai leads. Copies are slow.", "Mumbai leads."]);
+});
+
+test("a line of a result whose figure changes is the same line, and does not vanish to come in again", () => {
+  const keysOf = (ms: number) =>
+    InTurn({ lines: ["No answer was old.", `A save took ${ms} ms.`] }).map(({ key }) => key);
+  expect(keysOf(28)).toEqual(keysOf(27));
 });
 
 test("the wall tells of a clock that is wrong, and of customers that they take no writes", () => {
