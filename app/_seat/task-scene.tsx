@@ -13,7 +13,7 @@ import { beforeWords, type Past, useBuzz, useSince } from "./past";
 import { CutBanner, StandTop } from "./stand-top";
 import { cutOf, type Standing, standingOf, toneOf } from "./standing";
 import { KeyBox, TaskControl } from "./tasks/task-control";
-import { countWords, taskParts, useTaskValue } from "./tasks/task-parts";
+import { taskParts, totalWords, useTaskValue } from "./tasks/task-parts";
 import { isTooEarly } from "./tasks/too-early";
 
 /** The task, under whatever is the matter with the city. The control stays where it was. */
@@ -46,7 +46,7 @@ export function TaskScene({
   const judged = judgedAnswer(view);
   // Neighbours on two sides of a cut compare their totals.
   const count =
-    standing.is === "cut" && cut?.mine.canWrite && task.do === "vote" ? countWords(shown.value) : null;
+    standing.is === "cut" && cut?.mine.canWrite && task.do === "vote" ? totalWords(shown.value) : null;
   return (
     <Frame
       tone={toneOf(standing)}

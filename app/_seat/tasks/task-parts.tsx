@@ -43,7 +43,7 @@ function whoDecides({ podPicture, site }: RunningSeat): string {
 }
 
 /** The total of the votes in this city's own copy; null where it has none. */
-export function countWords(value: Json): string | null {
+export function totalWords(value: Json): string | null {
   return typeof value === "number" ? `You count ${value}.` : null;
 }
 
@@ -62,7 +62,7 @@ export function taskParts(
     case "vote":
       if (view.part === "customer") return { say: customerWords(view, nameOf) };
       return {
-        say: `${whoDecides(view)}${countWords(value) ?? "Vote as often as you like."}`,
+        say: `${whoDecides(view)}${totalWords(value) ?? "Vote as often as you like."}`,
       };
     case "book":
       return { say: bookWords(view, task.key) };
