@@ -1,3 +1,4 @@
+import { nearest } from "@/lib/lesson/distance";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { CityPicture } from "@/lib/protocol/lab/lesson";
 import type { PodPicture, SitePicture } from "@/lib/protocol/lab/picture";
@@ -75,12 +76,12 @@ export function leadersOf(pod: PodPicture): readonly string[] {
   return pod.sites.filter(({ role, status }) => role === "primary" && status !== "empty").map(({ id }) => id);
 }
 
-/** A customer whose site is gone is served by the leader, once there is a living one. */
+/** A customer whose site is gone goes to the nearest living one that takes writes, once there is one. */
 function movedOn(customer: CityPicture, { sites, view }: PodPicture): CityPicture {
-  const isThere = (id: string | null) => sites.some((site) => site.id === id && isHere(site));
-  return !isThere(customer.servedBy) && isThere(view.primary)
-    ? { ...customer, servedBy: view.primary }
-    : customer;
+  const living = sites.filter(isHere);
+  if (living.some(({ id }) => id === customer.servedBy)) return customer;
+  const writing = living.filter(({ id }) => everySiteWrites(view.cluster.mode) || id === view.primary);
+  return { ...customer, servedBy: nearest(writing, customer)?.id ?? customer.servedBy };
 }
 
 function inLobby(city: CityPicture): MapCity {

@@ -62,3 +62,10 @@ test("a customer's line leaves a dead site when somebody else leads, and not bef
       .map(({ to }) => to);
   expect([servers(mumbai), servers(london)]).toEqual([["mumbai"], ["london"]]);
 });
+
+test("where every site writes, the customer of a dead one goes to the nearest that lives", () => {
+  const pune = aCity("pune" as SiteId, { part: "customer", servedBy: mumbai as SiteId });
+  const pod = aPod([aSite(mumbai as SiteId, { status: "dead" }), ...sites.slice(1)], {}, "yjs");
+  const { links } = mapOf([pune], { ...pod, view: { ...pod.view, primary: null } });
+  expect(links.filter(({ look }) => look === "serves").map(({ to }) => to)).toEqual(["london"]);
+});
