@@ -1,6 +1,6 @@
 import { type Tone, toneClasses } from "./standing";
 
-/** The edge of the other half, from the left; as wide as any laptop. */
+/** The edge of the other half, from the left; as wide as any laptop, and stretched beyond. */
 const edge =
   "M-60-480H1605V151L1591 169 1559 160 1541 170 1522 142 1435 151 1427 165 1403 158 1390 165 1379 144 1331 136 1314 116 1269 128 1245 117 1223 149 1155 159 1138 181 1087 169 1060 182 1042 147 945 144 935 131 913 139 899 131 889 153 821 143 809 123 759 135 736 124 720 155 657 164 641 184 588 173 564 185 542 154 442 163 433 176 412 169 398 177 389 156 334 152 323 140 293 148 279 141 270 160 229 169 215 189 170 178 142 190 125 159 37 156 28 145 5 152-6 145-14 163-60 163Z";
 
@@ -19,10 +19,10 @@ export function SideBanner({
       className={`relative -mx-6 -mt-5 mb-1 h-[clamp(11.5rem,24dvh,12.5rem)] shrink-0 short:h-32 overflow-hidden wide:col-span-2 wide:-mx-10 wide:-mt-7 ${toneClasses[tone]}`}
     >
       <svg
-        viewBox="0 0 1605 215"
-        preserveAspectRatio="xMinYMax slice"
+        viewBox="0 0 1599 215"
+        preserveAspectRatio="none"
         aria-hidden="true"
-        className="absolute bottom-0 left-0 h-53.75 w-[100.3125rem] max-w-none origin-bottom-left short:scale-60"
+        className="absolute bottom-0 left-0 h-53.75 w-[99.9375rem] max-w-none min-w-full origin-bottom-left short:scale-60"
       >
         <path d={edge} transform="translate(6 22)" fill="var(--rift)" />
         <path d={edge} transform="translate(-6 -38)" fill="var(--ice-cliff)" />
