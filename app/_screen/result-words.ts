@@ -1,5 +1,5 @@
 import { ownAnswer } from "@/lib/lesson/answers";
-import type { ActPicture, ActResult } from "@/lib/protocol/lab/lesson";
+import { type ActPicture, type ActResult, ledAfterMs } from "@/lib/protocol/lab/lesson";
 import type { NameOf } from "../_site/names";
 import { failoverHeadline, listed, secondsWords } from "./words";
 
@@ -82,9 +82,7 @@ function refusedWords({ refused = 0, saved }: ActResult, unit: string): string {
 
 /** When somebody led again, where one city does. */
 function ledWords({ phases }: ActResult): string | null {
-  return phases === null
-    ? null
-    : `Somebody led after ${((phases.noticedMs + phases.decidedMs) / 1000).toFixed(1)} s.`;
+  return phases === null ? null : `Somebody led after ${(ledAfterMs(phases) / 1000).toFixed(1)} s.`;
 }
 
 /** Whose writes a fast clock cost: nobody's own, or hardly any. */

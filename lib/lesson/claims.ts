@@ -1,4 +1,4 @@
-import type { ActPicture, ActResult } from "../protocol/lab/lesson";
+import { type ActPicture, type ActResult, ledAfterMs } from "../protocol/lab/lesson";
 import { times, yearlyMs } from "./answers";
 
 /**
@@ -131,7 +131,7 @@ export const claims: readonly Claim[] = [
     measured: ({ phases, customersWaitMs = null }) =>
       customersWaitMs === null || phases === null
         ? null
-        : `It leads after ${seconds(phases.noticedMs + phases.decidedMs)}, and is found after ${seconds(customersWaitMs)}: names are remembered.`,
+        : `It leads after ${seconds(ledAfterMs(phases))}, and is found after ${seconds(customersWaitMs)}: names are remembered.`,
   },
   {
     says: "Only the leader takes writes.",

@@ -157,8 +157,8 @@ export function createPodEvidence(
     }),
     losses: sparingly(() => watch.losses(trace.nowMs())),
     hasCaughtUp: watch.hasCaughtUp,
-    savedBy: () => watch.savedBy(),
-    savedByStudents: () => watch.savedByStudents(),
+    savedBy: watch.savedBy,
+    savedByStudents: watch.savedByStudents,
     act: () => watch.act(trace.nowMs()),
     async close() {
       isClosed = true;

@@ -128,6 +128,11 @@ export const actResultSchema = z.object({
 });
 export type ActResult = z.infer<typeof actResultSchema>;
 
+/** How long it took until somebody led again; the first saved write comes later. */
+export function ledAfterMs({ noticedMs, decidedMs }: NonNullable<ActResult["phases"]>): number {
+  return noticedMs + decidedMs;
+}
+
 export const actPictureSchema = z.object({
   id: z.string(),
   title: text,
