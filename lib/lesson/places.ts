@@ -1,6 +1,6 @@
 import { hash32 } from "../kernel/random";
 import type { Cluster } from "../protocol/cluster";
-import { votersOf } from "../protocol/deciders";
+import { isCertified, votersOf } from "../protocol/deciders";
 import type { NodeId, SiteId } from "../protocol/ids";
 import type { Verb } from "../protocol/verb";
 import { apart, type GlobePoint } from "./distance";
@@ -45,9 +45,11 @@ export function placesOf(
 type Way = readonly [north: number, east: number];
 
 /** Across a map a line runs from west to east, or from north to south. */
-const straight: readonly Way[] = [
+const level: readonly Way[] = [
   [1, 0],
   [-1, 0],
+];
+const upright: readonly Way[] = [
   [0, 1],
   [0, -1],
 ];
@@ -70,10 +72,14 @@ function smallerSide(
     2 * watched.filter((site) => few.includes(site) === few.includes(leader)).length <=
       Math.max(1, watched.length);
   const endsOf = (ways: readonly Way[]) => ways.map((way) => half(inRow(sites, way), deciding)).filter(isFit);
-  const ends = endsOf(straight);
+  const ends = endsOf([...level, ...upright]);
+  // A level rift is read at a glance. Where no majority counts, it may pass a few cities to run between students.
+  const isCounted = cluster.mode === "consensus" || cluster.mode === "quorum" || isCertified(cluster);
+  const shifts = Array.from({ length: isCounted ? 0 : 1 + Math.floor(sites.length / 6) }, (_, n) => n);
+  const shifted = shifts.flatMap((n) => endsOf(level).map((few) => few.slice(0, few.length - n)));
   const most = sites.length >> 1;
   const fit = [
-    ...[...ends, ...endsOf(tilted)].filter((few) => partsStudents(few, sites)),
+    ...[...shifted.filter(isFit), ...ends, ...endsOf(tilted)].filter((few) => partsStudents(few, sites)),
     ...ends,
     half(around(sites, leader, watched, leaderIn === "many" ? "far" : "near"), deciding),
   ];

@@ -85,6 +85,14 @@ test("a few students among ten bots find each other on both sides", () => {
   }
 });
 
+test("three students among bots are parted by a level line, which passes a few cities for it", () => {
+  const played = "tokyo lagos sydney lima cape-town jakarta honolulu oregon sao-paulo nairobi".split(" ");
+  const bots = sitesOf(cities.length).filter(({ site }) => played.includes(site));
+  const sites = [...sitesOf(3), ...bots.map((site) => ({ ...site, isBot: true }))];
+  const { $few } = placesOf(sites, { leader: null, cluster: plainOf["active-active"], chance: "act 1" });
+  expect($few).toEqual(["frankfurt", "oregon", "virginia", "tokyo", "honolulu"]);
+});
+
 test("one line of an act is done to every city that it is about", () => {
   const places = placesIn(3, { leader: "mumbai" as SiteId });
   const said = (verb: object) => performed({ afterMs: 0, ...verb } as BreakVerb, places);
