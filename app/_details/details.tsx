@@ -7,6 +7,7 @@ import { resolveCluster } from "@/lib/scenario/cluster";
 import { patchTo } from "@/lib/scenario/preset-of";
 import type { RunCommands } from "../_console/commands";
 import type { JoinAddress } from "../_console/join-panel";
+import { useEscape } from "../_kit/use-escape";
 import { CitiesAloud } from "../_map/marks";
 import { mapOf } from "../_map/of-lab";
 import type { NameOf } from "../_site/names";
@@ -52,13 +53,7 @@ type DetailsProps = {
 /** Everything an expert may want, a page for each concern, over the console and never in its way. */
 export function Details(props: DetailsProps) {
   const { lab, pod, section, onSection, onClose, news } = props;
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent) => {
-      if (event.key === "Escape" && !event.defaultPrevented) onClose();
-    };
-    addEventListener("keydown", onKey);
-    return () => removeEventListener("keydown", onKey);
-  }, [onClose]);
+  useEscape(onClose);
   // On a phone the page is longer than the window, and its title is at the top.
   // biome-ignore lint/correctness/useExhaustiveDependencies: each part is read from its beginning.
   useEffect(() => {

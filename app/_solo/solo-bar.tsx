@@ -78,7 +78,7 @@ export function SoloBar({
       </Suspense>
       <p
         role="status"
-        className="min-w-0 flex-1 text-muted max-lg:order-last max-lg:basis-full max-sm:line-clamp-3 max-sm:h-[3lh] lg:truncate"
+        className="min-w-0 flex-1 text-muted max-lg:order-last max-lg:basis-full max-sm:line-clamp-3 max-sm:h-[3lh] lg:-my-2 lg:line-clamp-3 lg:leading-[1.15]"
       >
         {failed ?? hintOf(pod, line)}{" "}
         {state.deeds.length === 0 && (

@@ -5,6 +5,7 @@ import type { Script } from "@/lib/tools/solo/scripts";
 import type { WhatIfRow } from "@/lib/tools/solo/what-if";
 import { cx } from "../_kit/cx";
 import { seconds } from "../_kit/format";
+import { useEscape } from "../_kit/use-escape";
 import { FindSystem, type Wanted } from "../_presets/find-system";
 import { systemsLike } from "../_presets/questions";
 import { askAll, askOften } from "./ask-all";
@@ -34,6 +35,7 @@ export function WhatIf({
   readonly onOpen: (script: Script) => void;
   readonly onClose: () => void;
 }) {
+  useEscape(onClose);
   const changes = useMemo(() => changesOf(scenario, mine), [scenario, mine]);
   const [ask, setAsk] = useState<string>(everySystem);
   const variants = changes.find((change) => change.ask === ask)?.variants ?? [];

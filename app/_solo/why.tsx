@@ -10,6 +10,7 @@ import { SpaceTimeDiagram } from "../_diagram/space-time-diagram";
 import { type Sort, type Stop, type StopsBySort, sorts, stopAt, stopsBySort } from "../_diagram/stops";
 import { clockTime } from "../_kit/format";
 import { Opening } from "../_kit/opening";
+import { useEscape } from "../_kit/use-escape";
 import { useSize } from "../_kit/use-size";
 import { Checks, proofsOf } from "./checks";
 import type { RunAnswers } from "./desk";
@@ -39,6 +40,7 @@ export function Why({
   readonly nameOf: (site: string) => string;
   readonly onClose: () => void;
 }) {
+  useEscape(onClose);
   const [found, setFound] = useState<Stops | null>(null);
   const [checked, setChecked] = useState<CheckedRun | "asked" | null>(null);
   const [look, setLook] = useState<Look | null>(null);

@@ -3,6 +3,7 @@ import { type FaultState, isSevered } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
 import type { SitePicture } from "../protocol/lab/picture";
 import { isHere, type View } from "../protocol/view";
+import { listOf } from "../protocol/words";
 
 /** Sentences shown at most; the first cuts are as good as all. */
 const hintsMax = 6;
@@ -18,9 +19,8 @@ export function hintsFor(
   live: readonly SiteId[],
   cityOf: (site: SiteId) => string,
 ): string[] {
-  const gossips = view.cluster.mode === "active-active";
+  if (view.cluster.mode !== "active-active") return oneWriterHints(view, faults, live, cityOf);
   function hintsOn(from: SiteId, to: SiteId): string[] {
-    if (!gossips) return oneWriterHint(view, from, to, cityOf);
     // A cut in both directions is told once.
     return from > to && isSevered(faults, to, from) ? [] : aroundHint(faults, live, from, to, cityOf);
   }
@@ -75,16 +75,27 @@ function aroundHint(
   return [`Updates still travel ${cities}, around the cut link ${cityOf(from)} – ${cityOf(to)}.`];
 }
 
-function oneWriterHint(view: View, from: SiteId, to: SiteId, cityOf: (site: SiteId) => string): string[] {
-  if (view.primary === from) {
-    return [`${cityOf(to)} no longer hears ${cityOf(from)}, which leads: its copy grows old.`];
-  }
-  if (view.primary === to) {
-    return [
-      `${cityOf(to)} leads, and no longer hears ${cityOf(from)}: not its writes, nor what it has copied.`,
-    ];
-  }
-  return [];
+/** More cities than these are counted. */
+const namedMost = 3;
+
+function oneWriterHints(
+  { primary }: View,
+  faults: FaultState,
+  live: readonly SiteId[],
+  cityOf: (site: SiteId) => string,
+): string[] {
+  if (primary === null || !live.includes(primary)) return [];
+  const named = (sites: readonly SiteId[]) =>
+    sites.length > namedMost ? `${sites.length} cities` : listOf(sites.map(cityOf));
+  const leader = cityOf(primary);
+  const deaf = live.filter((site) => isSevered(faults, primary, site));
+  const unheard = live.filter((site) => isSevered(faults, site, primary));
+  return [
+    deaf.length === 1 && `${named(deaf)} no longer hears ${leader}, which leads: its copy grows old.`,
+    deaf.length > 1 && `${named(deaf)} no longer hear ${leader}, which leads: their copies grow old.`,
+    unheard.length > 0 &&
+      `${leader} leads, and no longer hears ${named(unheard)}: no writes, and no word of what is copied.`,
+  ].filter((hint) => hint !== false);
 }
 
 /** Fewest hops over links that are not severed; null when there is no way at all. */

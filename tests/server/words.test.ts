@@ -119,6 +119,10 @@ test("with one writer a cut is told by who no longer hears the primary", () => {
   expect(hintsFor(view, cut, sites, cityOf)).toEqual([
     "DELHI no longer hears MUMBAI, which leads: its copy grows old.",
   ]);
+  const split = reduceFaults(noFaults, { do: "partition", groups: [[mumbai], [pune, delhi]] }, sites);
+  expect(hintsFor(view, split, sites, cityOf)[0]).toBe(
+    "PUNE and DELHI no longer hear MUMBAI, which leads: their copies grow old.",
+  );
 });
 
 test("partitioned are the sites outside the primary's part; where nobody is primary, outside the larger one", () => {
