@@ -57,7 +57,7 @@ function mergedWords({ cast, lww, bySide }: NonNullable<Played["result"]["merges
   const gone = bySide.find((side) => side.kept === 0 && side.cast > 0);
   if (kept !== undefined && gone !== undefined)
     return `${kept.name}’s ${kept.cast} replaced ${gone.name}’s ${gone.cast}.`;
-  return lww < cast ? `Of ${cast} votes, ${lww} counted.` : null;
+  return lww < cast ? `Of ${cast} votes in the cut, ${lww} counted.` : null;
 }
 
 /** Votes are gone because all of them are one number, of which the last write wins. */

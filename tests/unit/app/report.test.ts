@@ -39,7 +39,7 @@ test("each act is told by what it lost, else by what it cost", () => {
     { name: "South", cast: 49, kept: 10 },
   ];
   expect(came(splits, { merges: { cast: 97, lww: 22, crdt: 97, siblings: [48, 49], bySide } })).toBe(
-    "Of 97 votes, 22 counted.",
+    "Of 97 votes in the cut, 22 counted.",
   );
   expect(mostExpected([0, 0], ["a", "b"])).toBeNull();
   expect(mostExpected([2, 5], ["a", "b"])).toBe("b");
