@@ -25,6 +25,8 @@ import { Verdict } from "./verdict";
 
 /** What stands at the left while people join is this wide, in heights of a city's name. */
 const besideJoining = 26;
+/** Without a lesson the code and the name of the system stand over the map too. */
+const underTitle = 11;
 /** Bots that make a class of one teacher. */
 const rehearsal = 10;
 
@@ -95,7 +97,9 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
     );
   }
   // Where nobody can write the map is as dark as the night, and what stands over it needs a ground of its own.
-  const label = pod?.sides.some(({ canWrite }) => !canWrite) ? "rounded-2xl bg-canvas px-4 py-2" : "";
+  const label = pod?.sides.some(({ canWrite }) => !canWrite)
+    ? "lg:rounded-2xl lg:bg-canvas lg:px-4 lg:py-2"
+    : "";
   const isLobby = lesson !== null && lesson.act === null && !lesson.isOver;
   const isJoining = isLobby || (lesson === null && isEmpty(pod));
   return (
@@ -124,7 +128,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
         </aside>
       )}
       <div className="relative min-h-0 min-w-0 max-lg:flex max-lg:flex-col">
-        <div className="inset-0 max-lg:order-2 max-lg:h-[20rem] lg:absolute">
+        <div className="inset-0 max-lg:order-2 max-lg:mt-2 max-lg:h-[20rem] lg:absolute">
           <Instrument
             lab={lab}
             pod={pod}
@@ -135,15 +139,18 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
             onCut={setLine}
             onDetails={() => setDetails(chosen?.length === 2 ? "network" : "cities")}
             {...(isJoining && { aside: besideJoining })}
+            {...(lesson === null && { above: underTitle })}
           />
         </div>
         <header className="pointer-events-none relative flex flex-wrap items-start gap-x-4 gap-y-3 px-5 py-4.5 max-lg:contents lg:pl-6 max-lg:[&>*]:mx-5 [&>*]:pointer-events-auto">
-          <div className="min-w-0 max-lg:order-1 max-lg:mt-4 lg:flex-1 lg:basis-64">
-            {lesson === null && <Brand code={lab.code} onCode={() => setDetails("lab")} />}
-            {lesson === null && pod !== null && (
-              <SystemTitle pod={pod} onChange={() => setDetails("system")} />
-            )}
-            <div className={`w-fit ${label}`}>
+          <div
+            className={`min-w-0 max-lg:order-1 max-lg:mt-4 lg:flex-1 ${lesson === null ? "lg:basis-112" : "lg:basis-64"}`}
+          >
+            <div className={`${lesson === null ? "" : "w-fit"} ${label}`}>
+              {lesson === null && <Brand code={lab.code} onCode={() => setDetails("lab")} />}
+              {lesson === null && pod !== null && (
+                <SystemTitle pod={pod} onChange={() => setDetails("system")} />
+              )}
               {verdict}
               {!isKeyKept && (
                 <p className="mt-1.5 text-note text-muted">
@@ -158,13 +165,15 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
             run={run}
           />
           {lab.pods.length > 1 && pod !== null && (
-            <Choice
-              label="Cluster"
-              hideLabel
-              options={lab.pods.map(({ id }) => ({ value: id as string, text: id }))}
-              value={pod.id as string}
-              onChange={setPodId}
-            />
+            <div className="max-lg:order-1 max-lg:mt-3">
+              <Choice
+                label="Cluster"
+                hideLabel
+                options={lab.pods.map(({ id }) => ({ value: id as string, text: id }))}
+                value={pod.id as string}
+                onChange={setPodId}
+              />
+            </div>
           )}
         </header>
         {isJoining && (
@@ -242,7 +251,11 @@ function SystemTitle({ pod, onChange }: { readonly pod: PodPicture; readonly onC
 const look =
   "inline-flex min-h-11 items-center justify-center gap-2 rounded-[0.875rem] bg-surface px-4 text-base font-city whitespace-nowrap";
 
-/** What concerns the whole class, always in the same place. On a phone Heal stays under the thumb, beside Next. */
+/** On a phone Heal stays under the thumb, where a lesson has its Next. */
+const besideNext =
+  "max-lg:fixed max-lg:bottom-4 max-lg:left-4 max-lg:z-20 max-lg:min-h-18 max-lg:w-26 max-lg:rounded-[1.625rem] max-lg:px-2 max-lg:leading-tight max-lg:whitespace-normal";
+
+/** What concerns the whole class, always in the same place. */
 function Bar({
   lab,
   screenUrl,
@@ -253,7 +266,7 @@ function Bar({
   readonly run: RunCommands;
 }) {
   return (
-    <div className="flex flex-wrap items-center gap-2.5 max-lg:order-3">
+    <div className="flex flex-wrap items-center gap-2.5 max-lg:order-3 max-lg:mt-3">
       <a
         href={screenUrl}
         target="_blank"
@@ -281,7 +294,7 @@ function Bar({
       </button>
       <button
         type="button"
-        className={`${look} font-strong inset-ring-3 inset-ring-text max-lg:fixed max-lg:bottom-4 max-lg:left-4 max-lg:z-20 max-lg:min-h-18 max-lg:w-26 max-lg:rounded-[1.625rem] max-lg:px-2 max-lg:leading-tight max-lg:whitespace-normal`}
+        className={`${look} font-strong inset-ring-3 inset-ring-text ${lab.lesson === null ? "" : besideNext}`}
         onClick={() => void run("Everything is healed", { do: "repair" })}
       >
         Heal everything

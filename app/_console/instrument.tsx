@@ -26,6 +26,7 @@ export function Instrument({
   onCut,
   onDetails,
   aside = room.left,
+  above = room.top,
 }: {
   readonly lab: Pick<LabPicture, "cities">;
   readonly pod: PodPicture | null;
@@ -37,6 +38,8 @@ export function Instrument({
   readonly onDetails: () => void;
   /** What stands at the left of the map is this wide, in heights of a city's name. */
   readonly aside?: number;
+  /** What stands over it is this high. */
+  readonly above?: number;
 }) {
   const isWide = useWide();
   const { cities, links, sides } = mapOf(lab.cities, pod);
@@ -54,7 +57,7 @@ export function Instrument({
       cities={cities}
       links={links}
       sides={sides}
-      room={isWide ? { ...room, left: aside } : onPhone}
+      room={isWide ? { ...room, left: aside, top: above } : onPhone}
       mark={0.68}
       chosen={chosen?.length === 1 ? chosen[0] : null}
       onChoose={(id) => onChoose(chosen?.length === 1 && chosen[0] === id ? null : [id])}

@@ -20,10 +20,12 @@ type VerdictProps = {
 export function Verdict({ lab, pod, server, latest }: VerdictProps) {
   const leader = pod?.sites.find(({ id }) => id === pod.view.primary);
   const { lesson, teacher } = lab;
-  const at = `${pod?.id} ${lesson?.act?.step} ${teacher?.next}`;
+  const away = lab.cities.filter(({ isHere }) => !isHere).length;
+  const at = `${pod?.id} ${lesson?.act?.step} ${teacher?.next} ${away}`;
   const [told, setTold] = useState({ id: latest?.id, leader: leader?.id, at });
   if (told.id !== latest?.id) setTold({ id: latest?.id, leader: leader?.id, at });
-  // Once the lesson has gone on or broken something itself, what the teacher did before is no longer how things stand.
+  // Once the lesson has gone on or broken something itself, or a tab was closed or has come back, what the teacher did
+  // before is no longer how things stand.
   const isPast = told.at !== at;
   const news = !isPast && latest?.state === "done" && leader !== undefined && leader.id !== told.leader;
   return (

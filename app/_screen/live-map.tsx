@@ -10,10 +10,14 @@ import { leadersOf, mapOf } from "../_map/of-lab";
 import { WorldMap } from "../_map/world-map";
 import { decidersWords } from "../_site/majority";
 import { namesOf } from "../_site/names";
+import { HowToJoin } from "./joining";
+import { isGathering } from "./scene";
 import { ActFoot, Headline, Wall } from "./wall";
 import { countWord, riftHeadline, unitOf } from "./words";
 
 const room = { top: 5.6, right: 2.6, bottom: 3, left: 2.6 };
+/** So much is kept free of cities for the QR code, in heights of their names. */
+const besideJoining = 16;
 type LiveProps = { readonly lab: LabPicture; readonly pod: PodPicture };
 
 /**
@@ -28,6 +32,8 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const unit = unitOf(lab);
   const sides = parts.map((side) => ({ ...side, figure: sideFigure(side, unit, pod) }));
   const apart = isTorn && pod.cutSinceMs !== null ? `, apart for ${clockTime(now - pod.cutSinceMs)}` : "";
+  const isOpen = isGathering(lab);
+  const news = lostWords(lab, pod) ?? (isTorn || isOpen ? "" : undefined);
   return (
     <Wall>
       <main className="min-h-0 flex-1 text-wall-city">
@@ -35,14 +41,21 @@ export function LiveMap({ lab, pod }: LiveProps) {
           cities={cities}
           links={links}
           sides={sides}
-          room={isTorn ? { ...room, top: 6.3 } : room}
+          room={{ ...room, ...(isTorn && { top: 6.3 }), ...(isOpen && { left: besideJoining }) }}
           head={<Headline>{isTorn ? riftHeadline(parts) : calmHeadline(pod, lab.cities)}</Headline>}
-          foot={<ActFoot lab={lab} more={apart} right={isTorn ? "" : pod.conflicts[0]?.plain} />}
+          foot={<ActFoot lab={lab} more={apart} right={(!isTorn && pod.conflicts[0]?.plain) || news} />}
         />
+        {isOpen && <HowToJoin className="absolute top-60 left-24 text-[0.74rem] portrait:hidden" />}
         <CitiesAloud cities={cities} />
       </main>
     </Wall>
   );
+}
+
+/** Without a lesson no result follows that would tell of it; null where nothing is lost. */
+export function lostWords({ lesson }: LabPicture, { figures: { lostWrites } }: PodPicture): string | null {
+  if (lesson !== null || lostWrites === 0) return null;
+  return lostWrites === 1 ? "1 saved write is gone." : `${lostWrites} saved writes are gone.`;
 }
 
 export function calmHeadline(pod: PodPicture, cities: LabPicture["cities"] = []): string {
@@ -101,55 +114,6 @@ function isUnheard({ view, faults }: PodPicture): boolean {
 export function leaderOf(pod: PodPicture): string | null {
   const [leader, ...others] = leadersOf(pod);
   return others.length > 0 ? null : (pod.sites.find(({ id }) => id === leader)?.city ?? null);
-}
-
-/** Around each of several maps. */
-const roomOfOne = { top: 1.5, right: 1.5, bottom: 1.5, left: 1.5 };
-
-/** Several systems side by side, each with the one thing that is true of it. */
-export function Pods({ lab, pods }: { readonly lab: LabPicture; readonly pods: readonly PodPicture[] }) {
-  const columns = pods.length > 4 ? "grid-cols-3" : "grid-cols-2";
-  return (
-    <Wall>
-      <main
-        className={`grid min-h-0 flex-1 auto-rows-fr gap-12 px-24 py-12 ${columns} portrait:grid-cols-1 portrait:px-10`}
-      >
-        <h1 className="sr-only">{pods.length} systems side by side</h1>
-        {pods.map((pod) => (
-          <OnePod key={pod.id} lab={lab} pod={pod} />
-        ))}
-      </main>
-      <ActFoot lab={lab} />
-    </Wall>
-  );
-}
-
-function OnePod({ lab, pod }: { readonly lab: LabPicture; readonly pod: PodPicture }) {
-  const own = new Set<string>(pod.sites.map(({ id }) => id));
-  const customers = lab.cities.filter(({ servedBy }) => servedBy !== null && own.has(servedBy));
-  const { cities, links, sides } = mapOf(customers, pod);
-  const { outage } = pod;
-  const isDown = outage !== null && outage.firstOkMs === null;
-  const now = useTicking(pod.nowMs, isDown);
-  const words = isDown
-    ? `Nobody can write: ${((now - outage.lastOkMs) / 1000).toFixed(1)} s`
-    : sides.length > 1
-      ? riftHeadline(pod.sides)
-      : calmHeadline(pod);
-  return (
-    <section aria-label={pod.id} className="flex min-h-0 flex-col">
-      <h2
-        className={`font-strong text-wall-says tracking-[-0.03em] ${isDown ? "-mx-4 bg-outage px-4 text-outage-ink" : ""}`}
-      >
-        <span className="mr-4 font-medium text-muted">{pod.id}</span>
-        {words}
-      </h2>
-      <div className="min-h-0 flex-1 text-section portrait:h-120 portrait:flex-none">
-        <WorldMap cities={cities} links={links} sides={sides} room={roomOfOne} />
-      </div>
-      <CitiesAloud cities={cities} />
-    </section>
-  );
 }
 
 /** The number that stands for a side: those that decide, why it cannot write, or what it has saved. */

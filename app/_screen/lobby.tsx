@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from "react";
 import type { LabPicture } from "@/lib/protocol/lab/picture";
-import { Address, QrCode } from "../_join/qr-code";
 import { OwnWords } from "../_kit/own-words";
 import { CitiesAloud } from "../_map/marks";
 import { mapOf } from "../_map/of-lab";
 import type { MapCity } from "../_map/parts";
 import { WorldMap } from "../_map/world-map";
+import { HowToJoin } from "./joining";
 import { Foot, Wall } from "./wall";
 
 const room = { top: 5.4, right: 3, bottom: 3, left: 3.2 };
@@ -13,22 +13,15 @@ const room = { top: 5.4, right: 3, bottom: 3, left: 3.2 };
 const newsMs = 2600;
 
 /** How to join, and each phone lighting up a city. */
-export function Lobby({ lab, joinUrl }: { readonly lab: LabPicture; readonly joinUrl: string }) {
+export function Lobby({ lab }: { readonly lab: LabPicture }) {
   const { cities } = mapOf(lab.cities, null);
   const news = useNewest(lab);
   const shown = cities.map((city): MapCity => (city.id === news ? { ...city, isNews: true } : city));
   const hasBots = cities.some(({ isBot }) => isBot);
-  const origin = joinUrl.replace(/\/lab\/[^/]*$/, "");
   return (
     <Wall isLong>
       <main className="flex min-h-0 flex-1 gap-10 pt-21 pl-24 portrait:flex-col portrait:pl-10">
-        <section aria-label="How to join" className="w-140 shrink-0">
-          <QrCode text={joinUrl} quiet={2} className="-m-9.5 size-159" />
-          <p className="mt-13 -ml-1.5 font-mono text-[10.25rem] leading-none font-strong tracking-tight">
-            {lab.code}
-          </p>
-          <Address url={origin} className="mt-4 font-sans text-wall-says" />
-        </section>
+        <HowToJoin className="text-[1rem]" />
         <section aria-label="Who is here" className="relative min-h-0 min-w-0 flex-1 text-wall-city">
           <h1 className="relative z-10 -mt-4 px-10 font-strong text-wall-headline text-balance portrait:px-0">
             {headline(cities.length)}

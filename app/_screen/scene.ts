@@ -52,6 +52,19 @@ export function sceneOf(lab: LabPicture): Scene {
   return second === undefined ? liveScene(pod, lab) : { show: "pods", pods: working };
 }
 
+/**
+ * A lab without a lesson has no Next that would end its lobby. People still come in until the teacher closes it or
+ * something has been broken, and so long the wall shows them how.
+ */
+export function isGathering({ lesson, locked, pods }: LabPicture): boolean {
+  return lesson === null && !locked && pods.every(isUntouched);
+}
+
+function isUntouched({ faults, figures, sides }: PodPicture): boolean {
+  const broken = faults.links.length + faults.sites.length + faults.isolated.length + sides.length;
+  return broken + figures.failovers === 0;
+}
+
 function liveScene(pod: PodPicture, { cities }: LabPicture): Scene {
   const { outage, nowMs } = pod;
   const isShown =

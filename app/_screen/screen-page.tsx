@@ -35,7 +35,7 @@ export function ScreenPage({
     case "open":
       return (
         <LessonLanguage lang={view.picture.lesson?.lang}>
-          <ScreenView lab={view.picture} server={view.server} joinUrl={`${joinOrigin}/lab/${code}`} />
+          <ScreenView lab={view.picture} server={view.server} origin={joinOrigin} />
         </LessonLanguage>
       );
     default:

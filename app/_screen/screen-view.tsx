@@ -4,10 +4,12 @@ import type { LabPicture } from "@/lib/protocol/lab/picture";
 import { later } from "../_kit/later";
 import { Narrator } from "../_kit/narrator";
 import { FailoverResult } from "./failover-result";
-import { calmHeadline, LiveMap, Pods } from "./live-map";
+import { Door } from "./joining";
+import { calmHeadline, LiveMap } from "./live-map";
 import { Lobby } from "./lobby";
 import { MergeResult, OwnMerge } from "./merge-result";
 import { Customers, Outage } from "./outage";
+import { Pods } from "./pods";
 import { Question } from "./question";
 import { type Scene, sceneOf } from "./scene";
 import { Systems } from "./systems";
@@ -19,15 +21,16 @@ const Merging = later(async () => (await import("./merging")).Merging);
 type ScreenProps = {
   readonly lab: LabPicture;
   readonly server: "connected" | "away";
-  readonly joinUrl: string;
+  /** Where phones find this server. */
+  readonly origin: string;
 };
 
 /** The projector: one headline at a time, true at that moment, and nothing to operate. */
-export function ScreenView({ lab, server, joinUrl }: ScreenProps) {
+export function ScreenView({ lab, server, origin }: ScreenProps) {
   const scene = sceneOf(lab);
   return (
-    <>
-      <SceneView scene={scene} lab={lab} joinUrl={joinUrl} />
+    <Door.Provider value={{ origin, code: lab.code }}>
+      <SceneView scene={scene} lab={lab} origin={origin} />
       {(server === "away" || lab.frozen) && (
         <p
           role="status"
@@ -39,18 +42,14 @@ export function ScreenView({ lab, server, joinUrl }: ScreenProps) {
         </p>
       )}
       <Narrator sentences={[told(scene, lab)]} />
-    </>
+    </Door.Provider>
   );
 }
 
-function SceneView({
-  scene,
-  lab,
-  joinUrl,
-}: { readonly scene: Scene } & Pick<ScreenProps, "lab" | "joinUrl">) {
+function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<ScreenProps, "lab" | "origin">) {
   switch (scene.show) {
     case "lobby":
-      return <Lobby lab={lab} joinUrl={joinUrl} />;
+      return <Lobby lab={lab} />;
     case "question":
       return <Question lab={lab} act={scene.act} pod={scene.pod} />;
     case "merging":
@@ -69,7 +68,7 @@ function SceneView({
     case "merge":
       return <MergeResult lab={lab} act={scene.act} />;
     case "systems":
-      return <Systems lab={lab} acts={scene.acts} origin={joinUrl.replace(/\/lab\/[^/]*$/, "")} />;
+      return <Systems lab={lab} acts={scene.acts} origin={origin} />;
     case "pods":
       return <Pods lab={lab} pods={scene.pods} />;
     default:

@@ -3,6 +3,7 @@ import type { LabPicture } from "@/lib/protocol/lab/picture";
 import { OwnWords } from "../_kit/own-words";
 import { Mark } from "../_kit/wordmark";
 import { textWidth } from "../_map/names";
+import { JoinWith } from "./joining";
 
 /**
  * The page of a projector: everything on it is sized by its width, and nothing on it can be operated. On a phone
@@ -47,15 +48,6 @@ export function Foot({ left, right }: { readonly left: ReactNode; readonly right
       </p>
       <p className="max-w-[60%] shrink-0 text-right portrait:max-w-full portrait:text-left">{right}</p>
     </footer>
-  );
-}
-
-/** How a latecomer comes in. */
-function JoinWith({ code }: { readonly code: string }) {
-  return (
-    <>
-      Join with <b className="ml-3 font-mono font-strong tracking-[0.06em]">{code}</b>
-    </>
   );
 }
 
@@ -106,7 +98,7 @@ export function ActFoot({
           {more}
         </>
       }
-      right={right ?? <JoinWith code={lab.code} />}
+      right={right ?? (!lab.locked && <JoinWith />)}
     />
   );
 }

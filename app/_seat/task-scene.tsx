@@ -55,7 +55,7 @@ export function TaskScene({
         <Me
           city={view.city}
           mark={standing.is === "leads" ? null : markOf(view)}
-          note={cut?.mine.cities.length === 1 ? undefined : cut?.mine.name}
+          note={podName(view) ?? (cut?.mine.cities.length === 1 ? undefined : cut?.mine.name)}
         />
       }
       top={
@@ -98,6 +98,12 @@ export function TaskScene({
       </fieldset>
     </Frame>
   );
+}
+
+/** Where a class is several pods, each has a Mumbai, and the wall tells them apart by this. */
+function podName({ act, picture, podPicture }: RunningSeat): string | undefined {
+  const isOneOfSeveral = (picture?.cities.length ?? 0) > (podPicture?.sites.length ?? 0);
+  return act === null && isOneOfSeveral ? podPicture?.id : undefined;
 }
 
 /** What became of the student's answer, once the class has seen what is true; null where nothing is to be said. */

@@ -13,7 +13,7 @@ import { pushFaults } from "../pod/connections";
 import type { Pod } from "../pod/pod";
 import type { Lab } from "./lab";
 import { classVerbs, type PodVerb, refuse, runForPod, type VerbAnswer } from "./pod-verbs";
-import { podOf } from "./state";
+import { podOf, seatAt } from "./state";
 
 type Command =
   | { readonly verb: ClassVerb; readonly pods: null }
@@ -39,8 +39,17 @@ export async function runCommand(lab: Lab, body: unknown): Promise<Result<Comman
           verb,
           pods.map((pod) => pod.picture()),
           answer.value.unreached.length === 0,
+          pods.flatMap((pod) => closedIn(lab, pod)),
         );
   return ok({ tookMs: Math.round(performance.now() - startedAt), ...answer.value, follows });
+}
+
+/** The sites that somebody holds whose tab is not there. No verb brings them back. */
+function closedIn(lab: Lab, { id, connections }: Pod): readonly SiteId[] {
+  const state = lab.state();
+  return podOf(state, id).sites.filter(
+    (site) => seatAt(state, id, site) !== null && connections.at(site) === null,
+  );
 }
 
 function parseCommand(lab: Lab, body: unknown): Result<Command, ApiError> {
@@ -151,10 +160,16 @@ export function consequenceOf(
   verb: PodVerb,
   [pod]: readonly PodPicture[],
   isHeardByAll: boolean,
+  closed: readonly SiteId[] = [],
 ): string | null {
   if (pod === undefined) return null;
   if (isFault(verb)) return faultOf(verb.do).follows(verb, pod, nameOf);
   if (verb.do !== "repair") return null;
+  const [first, ...more] = closed.map(nameOf);
+  if (first !== undefined)
+    return more.length === 0
+      ? `Healed. ${first} stays down: its tab is closed.`
+      : `Healed. ${closed.length} cities stay down: their tabs are closed.`;
   return isHeardByAll
     ? "Every city is up, hears every other, and has the right time."
     : "Everything else is healed.";

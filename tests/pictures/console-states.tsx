@@ -144,6 +144,11 @@ export const consoleStates: readonly PageState[] = [
   },
   { name: "console-leader-alone", on: ["laptop", "phone"], draw: () => <Console lab={leaderAlone} /> },
   { name: "console-lobby", on: ["laptop", "phone"], draw: () => <Console lab={lobby} /> },
+  {
+    name: "console-plain-cut",
+    on: ["laptop", "phone"],
+    draw: () => <Console lab={{ ...leaderAlone, lesson: null, teacher: null }} />,
+  },
   { name: "console-plain", on: ["laptop", "phone"], draw: () => <Console lab={plain} /> },
   {
     name: "console-link",

@@ -30,8 +30,7 @@ export function play(index: number): { readonly name: string; readonly students:
 export function drawMoment(n: number, of: PageOf): ReactNode {
   const lab = moments[n]?.lab;
   if (lab === undefined) return null;
-  if (of === "screen")
-    return <ScreenView lab={lab} server="connected" joinUrl="http://lab.example.edu/lab/VEMGCC" />;
+  if (of === "screen") return <ScreenView lab={lab} server="connected" origin="http://lab.example.edu" />;
   if (of === "console") return <Console lab={lab} />;
   return (
     <SeatNow seat={stillSeat} view={seatIn(lab, of)} nameOf={namesOfClass(lab)} onDetails={() => undefined} />

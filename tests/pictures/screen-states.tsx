@@ -259,7 +259,7 @@ const labs: Readonly<Record<string, LabPicture>> = {
   }),
 };
 
-const joinUrl = "http://lab.example.edu/lab/VEMGCC";
+const origin = "http://lab.example.edu";
 /** From north to south, as a room is cut. */
 const forty = [...cities.slice(0, 40)].sort((a, b) => b.lat - a.lat).map(({ id }) => id);
 const halves = [forty.slice(0, 20), forty.slice(20)] as const;
@@ -297,7 +297,7 @@ function Busy() {
     window.addEventListener("picture", next);
     return () => window.removeEventListener("picture", next);
   }, []);
-  return <ScreenView lab={busyLab(n)} server="connected" joinUrl={joinUrl} />;
+  return <ScreenView lab={busyLab(n)} server="connected" origin={origin} />;
 }
 
 /** Every state of the projector. On a phone it must still be usable. */
@@ -306,7 +306,7 @@ export const screenStates: readonly PageState[] = [
     ([name, lab]): PageState => ({
       name,
       on: ["wall", "phone"],
-      draw: () => <ScreenView lab={lab} server="connected" joinUrl={joinUrl} />,
+      draw: () => <ScreenView lab={lab} server="connected" origin={origin} />,
     }),
   ),
   { name: "screen-forty", on: ["wall"], draw: () => <Busy /> },

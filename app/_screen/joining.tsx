@@ -1,0 +1,30 @@
+import { createContext, useContext } from "react";
+import { spokenAddress } from "../_join/join-url";
+import { Address, QrCode } from "../_join/qr-code";
+
+/** Where phones find this server, and the code of the lab. */
+export const Door = createContext({ origin: "", code: "" });
+
+/** The QR code, the code and the address. All is sized by the type around it: at 1 rem it fills a wall's height. */
+export function HowToJoin({ className }: { readonly className: string }) {
+  const { origin, code } = useContext(Door);
+  return (
+    <section aria-label="How to join" className={`w-[35em] shrink-0 ${className}`}>
+      <QrCode text={`${origin}/lab/${code}`} quiet={2} className="-m-[2.375em] size-[39.75em]" />
+      <p className="mt-[0.32em] -ml-[0.04em] font-mono text-[10.25em] leading-none font-strong tracking-tight">
+        {code}
+      </p>
+      <Address url={origin} className="mt-[0.33em] font-sans text-[max(3em,2.25rem)] leading-[1.2]" />
+    </section>
+  );
+}
+
+/** How a latecomer comes in. */
+export function JoinWith() {
+  const { origin, code } = useContext(Door);
+  return (
+    <span className="wrap-anywhere">
+      Join {spokenAddress(origin)} with <b className="ml-3 font-mono font-strong tracking-[0.06em]">{code}</b>
+    </span>
+  );
+}

@@ -1,0 +1,64 @@
+import type { CSSProperties } from "react";
+import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import { useTicking } from "../_kit/use-store";
+import { CitiesAloud } from "../_map/marks";
+import { mapOf } from "../_map/of-lab";
+import { WorldMap } from "../_map/world-map";
+import { HowToJoin } from "./joining";
+import { calmHeadline, lostWords } from "./live-map";
+import { isGathering } from "./scene";
+import { ActFoot, Wall } from "./wall";
+import { riftHeadline } from "./words";
+
+/** Around each of several maps. */
+const room = { top: 1.5, right: 1.5, bottom: 1.5, left: 1.5 };
+
+/** Several systems side by side, each with the one thing that is true of it. */
+export function Pods({ lab, pods }: { readonly lab: LabPicture; readonly pods: readonly PodPicture[] }) {
+  const isOpen = isGathering(lab);
+  return (
+    <Wall isLong>
+      <main className="flex min-h-0 flex-1 gap-18 px-24 py-12 portrait:px-10">
+        <h1 className="sr-only">{pods.length} systems side by side</h1>
+        {isOpen && <HowToJoin className="self-center text-[0.74rem] portrait:hidden" />}
+        <div
+          style={{ "--columns": Math.ceil(Math.sqrt(pods.length)) } as CSSProperties}
+          className="grid min-w-0 flex-1 auto-rows-fr grid-cols-[repeat(var(--columns),minmax(0,1fr))] gap-x-10 gap-y-6 portrait:grid-cols-1"
+        >
+          {pods.map((pod) => (
+            <OnePod key={pod.id} lab={lab} pod={pod} />
+          ))}
+        </div>
+      </main>
+      <ActFoot lab={lab} right={isOpen ? "" : undefined} />
+    </Wall>
+  );
+}
+
+function OnePod({ lab, pod }: { readonly lab: LabPicture; readonly pod: PodPicture }) {
+  const own = new Set<string>(pod.sites.map(({ id }) => id));
+  const customers = lab.cities.filter(({ servedBy }) => servedBy !== null && own.has(servedBy));
+  const { cities, links, sides } = mapOf(customers, pod);
+  const { outage } = pod;
+  const isDown = outage !== null && outage.firstOkMs === null;
+  const now = useTicking(pod.nowMs, isDown);
+  const words = isDown
+    ? `Nobody can write: ${((now - outage.lastOkMs) / 1000).toFixed(1)} s`
+    : sides.length > 1
+      ? riftHeadline(pod.sides)
+      : calmHeadline(pod);
+  return (
+    <section aria-label={pod.id} className="@container flex min-h-0 flex-col">
+      <h2
+        className={`font-strong text-[min(3rem,8.5cqw)] leading-[1.15] tracking-[-0.03em] ${isDown ? "-mx-4 bg-outage px-4 text-outage-ink" : ""}`}
+      >
+        <span className={`mr-[0.3em] font-medium ${isDown ? "" : "text-muted"}`}>{pod.id}</span>
+        {words} <span className={`inline-block ${isDown ? "" : "text-diverged"}`}>{lostWords(lab, pod)}</span>
+      </h2>
+      <div className="min-h-0 flex-1 text-section portrait:h-120 portrait:flex-none">
+        <WorldMap cities={cities} links={links} sides={sides} room={room} />
+      </div>
+      <CitiesAloud cities={cities} />
+    </section>
+  );
+}
