@@ -3,7 +3,7 @@ import type { Vector } from "../protocol/vector";
 /** Everything either side covers; `a` itself where `b` adds nothing to it. */
 export function mergeVectors(a: Vector, b: Vector): Vector {
   let merged: Record<string, number> | null = null;
-  for (const site in b) {
+  for (const site of Object.keys(b)) {
     const n = b[site] ?? 0;
     if ((a[site] ?? -1) >= n) continue;
     merged ??= { ...a };
@@ -14,7 +14,7 @@ export function mergeVectors(a: Vector, b: Vector): Vector {
 
 /** True when whoever holds `a` has seen everything in `b`. */
 export function covers(a: Vector, b: Vector): boolean {
-  for (const site in b) if ((a[site] ?? 0) < (b[site] ?? 0)) return false;
+  for (const site of Object.keys(b)) if ((a[site] ?? 0) < (b[site] ?? 0)) return false;
   return true;
 }
 

@@ -10,7 +10,7 @@ export function changesBetween(before: unknown, after: unknown): Changes | null 
   if (!isInside(before) || !isInside(after) || !haveSameNames(before, after))
     return after === undefined ? [] : [after];
   const changes: [name: string, Changes][] = [];
-  for (const name in after) {
+  for (const name of Object.keys(after)) {
     const within = changesBetween(before[name], after[name]);
     if (within !== null) changes.push([name, within]);
   }

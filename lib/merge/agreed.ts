@@ -69,7 +69,8 @@ export function supersedes(next: Agreed, held: Agreed, beats: Beats): boolean {
  */
 function hasReadJust({ write, covered }: Agreed, context: ReplicatedOp["shadow"]): boolean {
   if (write.seq > 0 && (context[write.stream] ?? -1) < write.seq) return false;
-  for (const stream in context) if ((covered[stream] ?? -1) < (context[stream] ?? 0)) return false;
+  for (const stream of Object.keys(context))
+    if ((covered[stream] ?? -1) < (context[stream] ?? 0)) return false;
   return true;
 }
 

@@ -94,7 +94,7 @@ export function readAt({ known, rules }: State, key: string): Vector {
 
 /** Raises `vector` in place so that it covers `other`. */
 export function raise(vector: Record<string, number>, other: Vector): void {
-  for (const stream in other) {
+  for (const stream of Object.keys(other)) {
     const n = other[stream] ?? 0;
     if (n > (vector[stream] ?? 0)) vector[stream] = n;
   }

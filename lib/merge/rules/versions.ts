@@ -230,7 +230,7 @@ function hasRead(read: Vector, { stream, seq }: Write): boolean {
 }
 
 function raise(read: Record<string, number>, more: Vector): void {
-  for (const stream in more) read[stream] = Math.max(read[stream] ?? -1, more[stream] ?? -1);
+  for (const stream of Object.keys(more)) read[stream] = Math.max(read[stream] ?? -1, more[stream] ?? -1);
 }
 
 /** Each city begins its own stream with what was there before, which is one write all the same. */
