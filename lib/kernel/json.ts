@@ -32,19 +32,40 @@ export function nestsDeeper(value: unknown, most: number): boolean {
  * take twice as long, and every write is measured at every site. Undefined members are left out.
  */
 export function jsonBytes(value: unknown): number {
+  return bytesOf(value, jsonBytes);
+}
+
+const measured = new WeakMap<object, number>();
+
+/** The same for what nobody changes once it is made. A write is measured once, in however many logs and messages it is. */
+export function immutableBytes(value: unknown): number {
+  if (typeof value !== "object" || value === null) return jsonBytes(value);
+  const known = measured.get(value);
+  if (known !== undefined) return known;
+  const bytes = jsonBytes(value);
+  measured.set(value, bytes);
+  return bytes;
+}
+
+/** The same for a message, whose lists are of such things. */
+export function messageBytes(message: unknown): number {
+  return bytesOf(message, immutableBytes);
+}
+
+function bytesOf(value: unknown, itemBytes: (item: unknown) => number): number {
   if (typeof value === "string") return stringBytes(value);
   if (typeof value === "number") return numberBytes(value);
   if (value === null || value === undefined) return 4;
   if (typeof value !== "object") return value === true ? 4 : 5;
   let bytes = 1;
   // Each part brings a comma or, the last one, the closing bracket.
-  if (Array.isArray(value)) for (const part of value) bytes += jsonBytes(part) + 1;
+  if (Array.isArray(value)) for (const part of value) bytes += itemBytes(part) + 1;
   else {
     // Two arrays, since a lookup by ever new names makes the browser deoptimise this function again and again.
     const names = Object.keys(value);
     const members: readonly unknown[] = Object.values(value);
     for (let i = 0; i < names.length; i += 1) {
-      if (members[i] !== undefined) bytes += stringBytes(names[i] ?? "") + jsonBytes(members[i]) + 2;
+      if (members[i] !== undefined) bytes += stringBytes(names[i] ?? "") + bytesOf(members[i], itemBytes) + 2;
     }
   }
   return Math.max(2, bytes);
@@ -58,8 +79,14 @@ function numberBytes(value: number): number {
   return digits;
 }
 
+/** Characters that take one byte each. */
+const plain = /^[ !#-[\]-~]*$/;
+/** From this length on the search is faster than the loop. */
+const longText = 16;
+
 function stringBytes(text: string): number {
   let bytes = text.length + 2;
+  if (text.length >= longText && plain.test(text)) return bytes;
   for (let i = 0; i < text.length; i += 1) {
     const unit = text.charCodeAt(i);
     if (unit < 0x20) bytes += hasShortEscape(unit) ? 1 : 5;

@@ -1,4 +1,4 @@
-import { jsonBytes } from "../kernel/json";
+import { immutableBytes } from "../kernel/json";
 import { limits } from "../protocol/limits";
 import type { ReplicatedOp } from "../protocol/site/replicated-op";
 
@@ -20,16 +20,6 @@ export type OpLog = {
 };
 
 type Stream = { floor: number; ops: LoggedOp[] };
-
-/** All sites of a simulation log one and the same object: it is measured once. */
-const sizes = new WeakMap<ReplicatedOp, number>();
-
-/** The size of a write's JSON in UTF-8. Nobody changes a write once it is made. */
-function sizeOf(op: ReplicatedOp): number {
-  const size = sizes.get(op) ?? jsonBytes(op);
-  sizes.set(op, size);
-  return size;
-}
 
 /** An empty log. */
 export function createOpLog(): OpLog {
@@ -55,7 +45,7 @@ export function createOpLog(): OpLog {
 
   return {
     add(stream, op) {
-      const logged = { op, bytes: sizeOf(op) };
+      const logged = { op, bytes: immutableBytes(op) };
       const held = streams.get(stream) ?? { floor: op.seq - 1, ops: [] };
       streams.set(stream, held);
       held.ops.push(logged);

@@ -1,6 +1,6 @@
 import { receiveHlc, sendHlc, zeroHlc } from "../clock/hlc";
 import { isCompletion } from "../history/outcomes";
-import { jsonBytes } from "../kernel/json";
+import { messageBytes } from "../kernel/json";
 import type { Timing } from "../net/timing";
 import type { NodeId, SiteId } from "../protocol/ids";
 import type { CausalStamp, SiteMessage } from "../protocol/site/message";
@@ -113,10 +113,10 @@ export function createRecorder(options: RecorderOptions): Recorder {
 
   return {
     record,
-    sent: (to, message) => linkEvent("send", site, to, message.type, () => jsonBytes(message)),
+    sent: (to, message) => linkEvent("send", site, to, message.type, () => messageBytes(message)),
     received: (from, message, stamp) => {
       witness(stamp);
-      linkEvent("recv", from, site, message.type, () => jsonBytes(message));
+      linkEvent("recv", from, site, message.type, () => messageBytes(message));
     },
     dropped: (from, to, why, size) => linkEvent("drop", from, to, why, () => size),
     stamp: () => ({ vc: inRow, row: [...row], hlc }),

@@ -1,7 +1,7 @@
 import { receiveHlc, sendHlc, zeroHlc } from "../clock/hlc";
 import { mergeVectors, tickVector } from "../clock/vector";
 import { createDigest } from "../kernel/digest";
-import { jsonBytes } from "../kernel/json";
+import { immutableBytes } from "../kernel/json";
 import type { NodeId } from "../protocol/ids";
 import type { CausalStamp } from "../protocol/site/message";
 import type { TraceBody, TraceEvent, TraceHeader } from "../protocol/trace";
@@ -77,8 +77,6 @@ function createOutline(time: Time): Trace {
 function createWhole(header: TraceHeader, time: Time): Trace {
   const stamps = new Map<NodeId, CausalStamp>();
   const events: TraceEvent[] = [];
-  /** A site sends one and the same message to all others, and each of them receives it: it is measured once. */
-  const sizes = new WeakMap<object, number>();
   const stampOf = (node: NodeId): CausalStamp => stamps.get(node) ?? noStamp;
 
   function record(node: NodeId, body: TraceBody): void {
@@ -90,19 +88,12 @@ function createWhole(header: TraceHeader, time: Time): Trace {
     events.push({ site: node, e: vc[node] ?? 1, vc, atMs, errMs: 0, wallMs, hlc: [hlc.l, hlc.c], ...body });
   }
 
-  function sizeOf(message: unknown): number {
-    if (typeof message !== "object" || message === null) return jsonBytes(message);
-    const size = sizes.get(message) ?? jsonBytes(message);
-    sizes.set(message, size);
-    return size;
-  }
-
   return {
     detail: "whole",
     record,
     recordMessage(node, kind, { from, to, name, opId, message }) {
       const msg = opId === undefined ? name : `${name} ${opId}`;
-      record(node, { kind, from, to, msg, size: sizeOf(message) });
+      record(node, { kind, from, to, msg, size: immutableBytes(message) });
     },
     stamp: stampOf,
     witness(node, seen) {

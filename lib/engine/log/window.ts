@@ -1,4 +1,4 @@
-import { jsonBytes } from "../../kernel/json";
+import { immutableBytes } from "../../kernel/json";
 import { limits } from "../../protocol/limits";
 import { copyPatienceMs, type Site } from "../site";
 
@@ -51,19 +51,8 @@ export function batch<Entry extends object>(entries: readonly Entry[]): readonly
   if (entries.length < 2) return entries;
   let bytes = 0;
   const cut = entries.findIndex((entry, i) => {
-    bytes += sizeOf(entry);
+    bytes += immutableBytes(entry);
     return i > 0 && bytes > messageBytes;
   });
   return cut === -1 ? entries : entries.slice(0, cut);
-}
-
-/** Measured once an entry, although it goes to every replica. */
-const sizes = new WeakMap<object, number>();
-
-function sizeOf(entry: object): number {
-  const known = sizes.get(entry);
-  if (known !== undefined) return known;
-  const size = jsonBytes(entry);
-  sizes.set(entry, size);
-  return size;
 }

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { jsonBytes } from "@/lib/kernel/json";
+import { immutableBytes, jsonBytes, messageBytes } from "@/lib/kernel/json";
 
 const bytesOf = (value: unknown) => Buffer.byteLength(JSON.stringify(value));
 
@@ -25,8 +25,17 @@ test("a value is as many bytes as its JSON, whatever is in it", () => {
   }));
   fc.assert(
     fc.property(value, (each) => {
-      expect(jsonBytes(each)).toBe(bytesOf(each));
+      // Twice, for what is remembered.
+      for (const measure of [jsonBytes, messageBytes, immutableBytes, messageBytes, immutableBytes])
+        expect(measure(each)).toBe(bytesOf(each));
     }),
     { numRuns: 1000 },
   );
+});
+
+test("no character is overlooked at the end of a long and plain text", () => {
+  for (let unit = 0; unit < 0x100; unit += 1) {
+    const text = `${"plain ".repeat(9)}${String.fromCharCode(unit)}`;
+    expect(jsonBytes(text)).toBe(bytesOf(text));
+  }
 });
