@@ -16,7 +16,7 @@ import { createReceipts, type Receipt } from "./receipts";
 import type { ShownKey, ShownValue } from "./rule-view";
 import type { UpdateRefusal } from "./rules/crdt-guard";
 import { packValues } from "./rules/lww-value";
-import type { Plan, Planned, StampedBy, WantedWrite } from "./rules/rule";
+import type { Plan, StampedBy, WantedWrite } from "./rules/rule";
 import { type Context, contextOf, type Present } from "./rules/siblings";
 import { copyState, installCopy, seedKeys } from "./store-copy";
 import { createState, readAt, readKey, type State, versionOf } from "./store-state";
@@ -215,24 +215,25 @@ function accept(state: State, request: WriteRequest, served: MergeRule): Result<
   // A whole value brings along what came before it, and an edit of Yjs does not.
   if (!covers(state.seen, held)) made.apart = true;
   if (refusedBy.length > 0) made.refusedBy = refusedBy;
-  const results = Object.fromEntries(mergeRules.map((rule) => [rule, plans[rule].result]));
-  Object.assign(made, packValues(op, results as Record<MergeRule, Planned>));
+  Object.assign(
+    made,
+    packValues(op, (rule) => plans[rule].result),
+  );
   for (const rule of mergeRules) Object.assign(made, plans[rule].carries);
   takeWrite(state, made, refusedBy);
   const isCount = op.f === "increment" || op.f === "reserve";
   const value = isCount ? (asServed.value?.value ?? null) : null;
-  return ok({ ...state.log.add(state.stream, made), value });
+  return ok({ op: made, bytes: state.log.add(state.stream, made).bytes, value });
 }
 
 /** Plans a write under every rule; once for all where they agree on the key. */
 function planWrite({ known, rules, only }: State, wanted: WantedWrite): Readonly<Record<MergeRule, Plan>> {
   const held = known.get(wanted.op.key);
   const same = held === null ? null : applyWrite(held?.value ?? null, wanted.op);
-  const isKept = (rule: MergeRule) => only === null || rule === only;
-  const plans = mergeRules.map(
-    (rule) => [rule, isKept(rule) ? rules.by[rule].plan(wanted, same) : notKept] as const,
-  );
-  return Object.fromEntries(plans) as Record<MergeRule, Plan>;
+  const plans = {} as Record<MergeRule, Plan>;
+  for (const rule of mergeRules)
+    plans[rule] = only === null || rule === only ? rules.by[rule].plan(wanted, same) : notKept;
+  return plans;
 }
 
 const notKept: Plan = { result: err({ error: "BAD_OPERATION", why: "This rule is not kept here." }) };
@@ -299,7 +300,8 @@ function isDue({ seen }: State, { origin, actor, seq, deps }: ReplicatedOp): boo
 
 /** The writes before it in its own stream come first anyway. */
 function depsOf({ stream }: State, deps: Vector | null | undefined): Pick<ReplicatedOp, "deps"> {
-  const { [stream]: _, ...others } = deps ?? {};
+  if (!deps) return {};
+  const { [stream]: _, ...others } = deps;
   return Object.keys(others).length === 0 ? {} : { deps: others };
 }
 

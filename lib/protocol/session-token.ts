@@ -74,13 +74,10 @@ export function createSessionTokens(nowMs: () => number): SessionTokens {
       const { position, wroteMs, past } = memory;
       const context = key === undefined ? undefined : memory.contexts.get(key);
       const sinceWriteMs = wroteMs === null ? null : Math.max(0, nowMs() - wroteMs);
-      const token = { position, sinceWriteMs };
-      if (context === undefined && past === null) return token;
-      return {
-        ...token,
-        ...(context !== undefined && { context }),
-        ...(past !== null && { past: { ...past, stamps: past.stamps.get(key ?? "") ?? unstamped } }),
-      };
+      const token: SessionToken = { position, sinceWriteMs };
+      if (context !== undefined) token.context = context;
+      if (past !== null) token.past = { ...past, stamps: past.stamps.get(key ?? "") ?? unstamped };
+      return token;
     },
     learn(session, op, outcome) {
       const before = sessions.get(session) ?? nothing;

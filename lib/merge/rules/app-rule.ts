@@ -70,7 +70,7 @@ export function createAppRule(site: RuleSite): Rule {
         return { result: err({ error: "REVISION_CONFLICT", why, value: shown(op.key).value }) };
       }
       const plan = beside.plan(wanted, same);
-      return { ...plan, carries: deltasUnder(wanted, plan) };
+      return { result: plan.result, carries: deltasUnder(wanted, plan) };
     },
     take(op, write) {
       if (op.deltas !== undefined) sums.take(op.op.key, write, op.deltas);

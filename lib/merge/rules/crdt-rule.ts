@@ -89,7 +89,8 @@ export function createCrdtRule(site: RuleSite, follower: Follower): Rule {
     show(key) {
       // A key that was apart and forgotten may have been agreed on anew since it was touched.
       if (site.agreed(key)) return nothing;
-      return { ...(crdt.typed(key) ?? nothing), version: version(key) };
+      const { type, value } = crdt.typed(key) ?? nothing;
+      return { type, value, version: version(key) };
     },
     version,
     versionOfField: ({ key, field }) => crdt.author(key, field),

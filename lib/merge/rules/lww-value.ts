@@ -5,15 +5,15 @@ import type { Refusal } from "../typed-value";
 
 /** The rules under which a key holds whole values, each made by one write. */
 type WholeRule = "lww" | "lww-hlc" | (typeof wholeRules)[number];
-type Plans = Readonly<Record<WholeRule, Result<TypedValue | null, Refusal>>>;
+type Left = Result<TypedValue | null, Refusal>;
 type Packed = Pick<ReplicatedOp, "lww" | "lwwHlc" | "whole">;
 
 /** The part of a write that carries whole values: nothing where the operation says its own result. */
-export function packValues(op: ReplicatedOp["op"], plans: Plans): Packed {
+export function packValues(op: ReplicatedOp["op"], under: (rule: WholeRule) => Left): Packed {
   if (statedBy(op) !== undefined) return {};
-  const { lww, "lww-hlc": hlc } = plans;
+  const [lww, hlc] = [under("lww"), under("lww-hlc")];
   const whole = wholeRules.flatMap((rule) => {
-    const plan = plans[rule];
+    const plan = under(rule);
     return plan.ok && differs(plan, lww) ? [[rule, plan.value] as const] : [];
   });
   return {
@@ -24,7 +24,7 @@ export function packValues(op: ReplicatedOp["op"], plans: Plans): Packed {
 }
 
 /** Most values are numbers or texts, which are compared without writing them out. */
-function differs(plan: Plans[WholeRule], from: Plans["lww"]): boolean {
+function differs(plan: Left, from: Left): boolean {
   if (!plan.ok || !from.ok) return plan.ok;
   const [a, b] = [plan.value, from.value];
   if (a === b) return false;

@@ -69,7 +69,8 @@ function planRevision(
 /** The revision that a write makes: of the winner, or (a person settles the key) of every branch. */
 function revise(leaves: readonly Leaf[], value: TypedValue | null, known: Context): Revision {
   const upon = known === "held" ? leaves : equals(leaves);
-  return { ...revisionOf(leaves[0], value), upon: upon.map(placeOf) };
+  const { edits, hash } = revisionOf(leaves[0], value);
+  return { edits, hash, upon: upon.map(placeOf) };
 }
 
 /** True for an edit that adds to what it found, so that the same one made twice was meant to count twice. */
@@ -167,6 +168,7 @@ export function createTreeRule(site: RuleSite): Rule {
       site.touch(rule, key);
     },
     show: (key) => showTree(tree.leaves(key)),
+    version: (key) => tree.leaves(key)[0]?.write.opId ?? null,
     read: tree.come,
     standing: (key) => presentIn(tree.leaves(key)),
     holds: (key) => tree.leaves(key).length > 0,
