@@ -1,6 +1,6 @@
 import type { Outage, PodFigures } from "../protocol/lab/picture";
 import type { CityLoss } from "../protocol/lab/seat";
-import type { Counted, TraceEvent } from "../protocol/trace";
+import type { Counted, TraceEvent, TraceKind } from "../protocol/trace";
 import type { Role } from "../protocol/view";
 import type { City } from "../scenario/cities";
 import { type ActFigures, actFiguresOf } from "./act/act-figures";
@@ -95,6 +95,9 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
   };
 }
 
+/** Events on which no figure depends: three quarters of a trace. They only tell how far a site's account has come. */
+export const plumbing: ReadonlySet<TraceKind> = new Set(["send", "recv", "drop", "duplicate", "persist"]);
+
 /** Everything from one reset to the next. */
 function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Reigns): PodWatch {
   const judge = createJudge();
@@ -112,19 +115,7 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
   const votes = createVotesUnderLww();
   const staleReads = createStaleReads(judge.write, (op) => isLoss(judge.fateOf(op)), service.sinceMs);
   const unreported = createUnreportedWrites();
-  const parts = [
-    unreported,
-    staleReads,
-    judge,
-    meetings,
-    tally,
-    outages,
-    service,
-    steps,
-    cuts,
-    votes,
-    reigns,
-  ];
+  const parts = [unreported, judge, meetings, tally, outages, service, steps, cuts, votes, reigns];
   const saved = createRecent<string, Saved>(writesKept);
   const everybody = createByCity(lostWithCity, () => true);
   const students = createByCity(lostWithCity, isStudents);
@@ -197,6 +188,8 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
 
   return {
     add(event) {
+      staleReads.add(event);
+      if (plumbing.has(event.kind)) return;
       for (const part of parts) part.add(event);
       if (event.kind === "view") merging = { rule: event.merge, isByUpdates: event.byUpdates === true };
       else if (event.kind === "role") roles.set(event.site, event.role);

@@ -1,7 +1,7 @@
 import type { ActFigures } from "../../lib/history/act/act-figures";
 import type { Cut } from "../../lib/history/outages/cuts";
 import { createFailoverWatch } from "../../lib/history/outages/failovers";
-import { createPodWatch, type PodWatch } from "../../lib/history/pod-watch";
+import { createPodWatch, type PodWatch, plumbing } from "../../lib/history/pod-watch";
 import type { Meeting } from "../../lib/history/writes/meetings";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { Outage, PodFigures } from "../../lib/protocol/lab/picture";
@@ -19,10 +19,10 @@ const interrupted = "The lab server was stopped before it could pass on an answe
 const conflictsShown = 5;
 /**
  * Each write has all writes of its key judged anew, 2 ms a thousand. Where a pod has many, pages are shown the last
- * verdicts for a while, unless its story has taken a turn. Else thirty labs that run all day would need a core for it.
+ * verdicts for a ms a write, unless its story has taken a turn: so the end of a lesson costs what its beginning did.
  */
-const manyWrites = 5_000;
-const verdictsLastMs = 5_000;
+const manyWrites = 1_000;
+const verdictsLastMostMs = 5_000;
 
 /** What is known of a pod: its trace, and what is read from that while it grows. */
 export type PodEvidence = {
@@ -86,8 +86,9 @@ export function createPodEvidence(
     let last: { readonly found: T; readonly atMs: number; readonly turns: number } | null = null;
     return () => {
       const atMs = trace.nowMs();
-      const isDear = watch.tally().writesOk >= manyWrites;
-      if (!isDear || last?.turns !== turns || atMs - last.atMs >= verdictsLastMs)
+      const { writesOk } = watch.tally();
+      const lastsMs = Math.min(writesOk, verdictsLastMostMs);
+      if (writesOk < manyWrites || last?.turns !== turns || atMs - last.atMs >= lastsMs)
         last = { found: judge(), atMs, turns };
       return last.found;
     };
@@ -168,8 +169,7 @@ export function createPodEvidence(
   };
 }
 
-/** Events on which no figure depends: three quarters of a trace. */
-const messages = /"kind":"(send|recv|drop|duplicate|persist)"/;
+const messages = new RegExp(`"kind":"(${[...plumbing].join("|")})"`);
 
 /** Goes once more through what was traced before the server was started, unless `isOver` by then. */
 async function recallTrace(

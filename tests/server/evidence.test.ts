@@ -105,33 +105,44 @@ const asked = (n: number) => ({
   ...{ id: `edge-1:${n}` as OpId, session: "edge-1", f: "put", key: `k${n % 7}`, arg: n },
 });
 
-test("a pod with thousands of writes is judged every five seconds, and at once when its story takes a turn", async () => {
-  let wallMs = Date.now();
-  const { trace, read } = await restartable(100_000, { ...createServerClock(), wall: () => wallMs }).start();
-  const tell = (site: "edge" | "coordinator", body: object) => trace.record(site, body as TraceBody);
-  tell("coordinator", view(null, 1, "active-active"));
-  for (let n = 1; n <= 5_000; n += 1) tell("edge", done(`old:${n}`, "mumbai"));
-  let e = 0;
-  /** Mumbai saves a write, and goes on showing another. */
-  function lose(op: string): void {
-    const events = traceOf([1, "mumbai", arrival("append", op, { [op]: 1 }, "other:1", "other:1")]);
-    e += 1;
-    void trace.accept(
-      "mumbai" as SiteId,
-      events.map((event) => ({ ...event, e })),
-    );
-    tell("edge", done(op, "mumbai"));
-  }
-  expect(read().figures).toMatchObject({ writesOk: 5_000, lostWrites: 0 });
-  lose("a:1");
-  expect(read().figures).toMatchObject({ writesOk: 5_001, lostWrites: 0 });
-  wallMs += 5_000;
-  expect(read().figures.lostWrites).toBe(1);
-  lose("b:1");
-  tell("coordinator", { kind: "fault", verb: "heal", fields: {}, cause: "planned" });
-  expect(read().figures.lostWrites).toBe(2);
-  await trace.close();
-});
+test.each([
+  [1_000, 1_001],
+  [3_000, 3_001],
+  [8_000, 5_000],
+])(
+  "a pod with %i writes is judged after %i ms, and at once when its story takes a turn",
+  async (writes, afterMs) => {
+    let wallMs = Date.now();
+    const { trace, read } = await restartable(100_000, {
+      ...createServerClock(),
+      wall: () => wallMs,
+    }).start();
+    const tell = (site: "edge" | "coordinator", body: object) => trace.record(site, body as TraceBody);
+    tell("coordinator", view(null, 1, "active-active"));
+    for (let n = 1; n <= writes; n += 1) tell("edge", done(`old:${n}`, "mumbai"));
+    let e = 0;
+    /** Mumbai saves a write, and goes on showing another. */
+    function lose(op: string): void {
+      const events = traceOf([1, "mumbai", arrival("append", op, { [op]: 1 }, "other:1", "other:1")]);
+      e += 1;
+      void trace.accept(
+        "mumbai" as SiteId,
+        events.map((event) => ({ ...event, e })),
+      );
+      tell("edge", done(op, "mumbai"));
+    }
+    expect(read().figures).toMatchObject({ writesOk: writes, lostWrites: 0 });
+    lose("a:1");
+    wallMs += afterMs - 1;
+    expect(read().figures).toMatchObject({ writesOk: writes + 1, lostWrites: 0 });
+    wallMs += 1;
+    expect(read().figures.lostWrites).toBe(1);
+    lose("b:1");
+    tell("coordinator", { kind: "fault", verb: "heal", fields: {}, cause: "planned" });
+    expect(read().figures.lostWrites).toBe(2);
+    await trace.close();
+  },
+);
 
 test("figures, stopwatch, each city's count and whose writes were lost go on after a restart, though most of the trace is dropped", async () => {
   const { start, size } = restartable(100);
