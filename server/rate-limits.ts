@@ -70,13 +70,14 @@ export function createTokenBucket(options: {
   readonly burst: number;
   readonly now: () => number;
 }): TokenBucket {
-  let tokens = options.burst;
-  let filledAt = options.now();
+  const { perSec, burst, now } = options;
+  let tokens = burst;
+  let filledAt = now();
   return {
     take(wanted = 1) {
-      const now = options.now();
-      tokens = Math.min(options.burst, tokens + ((now - filledAt) * options.perSec) / 1000);
-      filledAt = now;
+      const at = now();
+      tokens = Math.min(burst, tokens + ((at - filledAt) * perSec) / 1000);
+      filledAt = at;
       if (tokens < wanted) return false;
       tokens -= wanted;
       return true;

@@ -45,6 +45,7 @@ export function sideNames(parts: readonly (readonly City[])[]): readonly string[
 
 /** The groups of sites that can still speak to each other, by whatever way, the largest first. */
 export function partsOf(faults: FaultState, sites: readonly SiteId[]): readonly (readonly SiteId[])[] {
+  if (faults.links.length === 0 && sites.length > 0) return [sites];
   const canSpeak = (a: SiteId, b: SiteId) => !isSevered(faults, a, b) && !isSevered(faults, b, a);
   let parts: (readonly SiteId[])[] = [];
   for (const site of sites) {

@@ -164,7 +164,7 @@ export function createFaultPipe<T>(options: {
   readonly timing: Timing;
   readonly deliver: (message: T) => void;
 }): FaultPipe<T> {
-  const { timing } = options;
+  const { timing, deliver } = options;
   const model = createFaultModel(options.seed, options.name);
   let flights = createHeap<Flight<T>>(sooner);
   let condition = healthyLink;
@@ -185,7 +185,7 @@ export function createFaultPipe<T>(options: {
     for (let next = flights.peek(); next !== undefined && next.at <= timing.now(); next = flights.peek()) {
       flights.pop();
       pendingBytes -= next.bytes;
-      options.deliver(next.message);
+      deliver(next.message);
       if (model.generation() !== generation) return;
     }
     arm();
@@ -216,7 +216,7 @@ export function createFaultPipe<T>(options: {
       const arrivals = full ? [] : model.offer(now, lane);
       for (const at of arrivals) {
         if (at <= now && flights.size() === 0) {
-          options.deliver(message);
+          deliver(message);
           continue;
         }
         sent += 1;

@@ -116,10 +116,14 @@ function sidesFrom(now: PodNow) {
   const refusals = new Map(working.map(([site, { cannotWrite }]) => [site, cannotWrite]));
   // A site that the coordinator no longer hears may still have traced its role.
   const believed = coordinator.sites.map(({ site, role }) => [site as string, role] as const);
-  const inReach = now.cities.flatMap(({ id }) => (isSevered(faults, id, "edge") ? [] : id));
+  const inReach = () => now.cities.flatMap(({ id }) => (isSevered(faults, id, "edge") ? [] : id));
   return {
-    ...{ view: coordinator.view, roles: new Map([...believed, ...roles]), refusals, customers, nowMs },
-    reached: isRouted ? new Set(inReach) : null,
+    view: coordinator.view,
+    roles: new Map([...believed, ...roles]),
+    refusals,
+    customers,
+    nowMs,
+    reached: isRouted ? new Set(inReach()) : null,
     slowedMs: slowedMsOf(faults),
   };
 }
@@ -132,7 +136,7 @@ function conflictPicture(meeting: Meeting, nameOf: (site: string) => string): Co
 }
 
 function linksOf(reports: ReadonlyMap<SiteId, SeatReport>): LinkPicture[] {
-  return [...reports].flatMap(([from, report]) => report.links.map((link) => ({ ...link, from })));
+  return [...reports].flatMap(([from, report]) => report.links.map((link) => ({ from, ...link })));
 }
 
 type Standing = {

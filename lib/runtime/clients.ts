@@ -87,8 +87,12 @@ export function createClients(options: ClientsOptions): Clients {
   const open = new Map<OpId, Open>();
   /** Clients without a driver do not retry, unless the scenario lets them, and then only after a timeout. */
   const plain: Trying = {
-    ...{ attemptMs: timeoutMs, attempts: options.retry ? 3 : 1, pauseMs: 500, longestPauseMs: 500 },
-    ...{ untilServed: false, repeats: true },
+    attemptMs: timeoutMs,
+    attempts: options.retry ? 3 : 1,
+    pauseMs: 500,
+    longestPauseMs: 500,
+    untilServed: false,
+    repeats: true,
   };
   const trying = () => options.driver?.() ?? plain;
 

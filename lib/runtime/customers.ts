@@ -103,7 +103,11 @@ function createEdgeHost(ports: EdgePorts): EdgeHost {
   const router = createRouter(hasDriver ? { ...around, isWell: passedOver.isWell } : around);
   const checks = createCheckTimer(router, timing.after);
   const clients = createClients({
-    ...{ timing, timeoutMs, retry, tokens, record },
+    timing,
+    timeoutMs,
+    retry,
+    tokens,
+    record,
     carry(site, request) {
       if (!hasDriver || around.isConnected(site)) carry(site, request);
       else clients.answer(request.opId, refused(site));
@@ -197,7 +201,7 @@ export function createPassedOver(options: {
       if (error === null) sites.delete(site);
       else if (isPassing(error)) {
         const failed = sites.get(site) ?? { count: 0, wellMs: null, needed: 0 };
-        const again = { ...failed, count: failed.count + 1, wellMs: null };
+        const again = { count: failed.count + 1, wellMs: null, needed: failed.needed };
         sites.set(site, again);
         // When every site has failed, all but the last one are tried again.
         const fall = options.driver()?.fall ?? 1;

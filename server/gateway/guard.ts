@@ -116,7 +116,7 @@ export function guardSocket(
     readonly onFlood: () => void;
   },
 ): Guard {
-  const { plane, metrics, perSec, burst } = options;
+  const { plane, metrics, perSec, burst, onError } = options;
   const now = () => performance.now();
   const bucket = createTokenBucket({ perSec, burst, now });
   const patience = createTokenBucket({ perSec: 2 * perSec, burst: patienceBursts * burst, now });
@@ -141,9 +141,9 @@ export function guardSocket(
   function attempt(work: () => unknown): void {
     try {
       const result = work();
-      if (result instanceof Promise) result.catch(options.onError);
+      if (result instanceof Promise) result.catch(onError);
     } catch (error) {
-      options.onError(error);
+      onError(error);
     }
   }
 

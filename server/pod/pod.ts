@@ -148,13 +148,17 @@ export function createPod(options: PodOptions): Pod {
     record: (body) => trace.record("coordinator", body),
     onGone: (site) => setReport(site, null),
   });
+  const cities = sites.map(cityOf);
   const sources = () => ({
-    ...{ id, cities: sites.map(cityOf), faults: state().faults, trafficPerSec: state().traffic.ratePerSec },
+    id,
+    cities,
+    faults: state().faults,
+    trafficPerSec: state().traffic.ratePerSec,
     coordinator: coordinator.snapshot(),
     customers: customersOf(log.state(), id),
     isRouted: isRouted(log.state(), id),
     held: new Set(seatsOf(log.state(), id).map(({ site }) => site)),
-    running: new Set(connections.all().flatMap(({ site, sockets }) => (sockets.coordination ? [site] : []))),
+    running: new Set(sites.filter((site) => connections.at(site)?.sockets.coordination)),
     reports,
     ...evidence.now(),
   });

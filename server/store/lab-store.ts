@@ -109,7 +109,7 @@ export function countEvents(chunks: readonly TraceChunk[]): number {
 
 /** Lines of a trace repeat each other, so they take a tenth of their size; in zlib's own threads. */
 export function packLines(lines: string): Promise<Uint8Array> {
-  return deflate(lines, { level: 4 });
+  return deflate(lines, { level: 2 });
 }
 
 export async function unpackLines(packed: Uint8Array | ArrayBuffer): Promise<string> {

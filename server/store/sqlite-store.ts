@@ -28,8 +28,9 @@ const sql = {
   addEvent:
     "INSERT INTO events (lab, n, json) SELECT ?1, COALESCE(MAX(n), 0) + 1, ?2 FROM events WHERE lab = ?1",
   addBatch: "INSERT INTO trace_batch (lab, pod, events, lines) VALUES (?, ?, ?, ?)",
-  addCounter:
-    "INSERT INTO trace_counter VALUES (?, ?, ?, ?) ON CONFLICT DO UPDATE SET e = MAX(e, excluded.e)",
+  // Without a WHERE, SQLite would read the ON as part of a join.
+  addCounters:
+    "INSERT INTO trace_counter SELECT ?, ?, key, value FROM json_each(?) WHERE true ON CONFLICT DO UPDATE SET e = MAX(e, excluded.e)",
   nextBatch: "SELECT row, lines FROM trace_batch WHERE lab = ? AND pod = ? AND row > ? ORDER BY row LIMIT 1",
   batches: "SELECT row, events FROM trace_batch WHERE lab = ? AND pod = ? ORDER BY row",
   counters: "SELECT site, e FROM trace_counter WHERE lab = ? AND pod = ?",
@@ -81,11 +82,11 @@ export async function createSqliteStore(
       const highest = new Map<string, number>();
       for (const { site, lastE } of chunks) highest.set(site, Math.max(highest.get(site) ?? 0, lastE));
       const lines = await packLines(chunks.map((chunk) => chunk.lines).join(""));
-      const counters = [...highest].map(([site, e]) => ({
-        sql: sql.addCounter,
-        values: [lab, pod, site, e],
-      }));
-      await run("bulk", { sql: sql.addBatch, values: [lab, pod, countEvents(chunks), lines] }, ...counters);
+      await run(
+        "bulk",
+        { sql: sql.addBatch, values: [lab, pod, countEvents(chunks), lines] },
+        { sql: sql.addCounters, values: [lab, pod, JSON.stringify(Object.fromEntries(highest))] },
+      );
     },
     async readTrace(lab, pod, after) {
       const [page] = rows.page.parse(await one("bulk", sql.nextBatch, lab, pod, after));

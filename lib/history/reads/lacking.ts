@@ -77,7 +77,7 @@ export function createLackFinder(
       if (missing.length > 0) onJudged(read, lackedBy(read, site, missing));
       if (!isOutOfOrder) continue;
       const again = listIn(judgedOnce, site);
-      if (again.length < judgedAgainMost) again.push({ ...read, missing });
+      if (again.length < judgedAgainMost) again.push({ missing, ...read });
     }
   }
 

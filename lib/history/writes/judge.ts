@@ -61,7 +61,7 @@ export function createJudge(): Judge {
     for (const write of on) {
       const fate = fates.get(write.op);
       if (isSilentConflict(fate, write, ends.get(write.op))) conflicts += 1;
-      if (isLoss(fate) && ends.get(write.op) === "ok") lost.push({ ...write, fate });
+      if (isLoss(fate) && ends.get(write.op) === "ok") lost.push({ fate, ...write });
     }
     keys.set(key, { fates, lost, conflicts });
   }
