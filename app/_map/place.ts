@@ -25,8 +25,8 @@ const everywhere: readonly Omit<MappedCity, "id">[] = [
 ];
 
 /**
- * The map that shows these places as large as the frame allows. It is turned so that the widest empty stretch
- * of longitude is at the edge: Tokyo and Oregon are neighbours across the Pacific, not ends of the world.
+ * The map that shows these places as large as the frame allows. Where that makes it much larger it is turned:
+ * Tokyo and Oregon by themselves are neighbours across the Pacific, not ends of the world.
  */
 export function projectionFor(cities: readonly MappedCity[], frame: Frame, box: Box): GeoProjection {
   const places = cities.length === 0 ? everywhere : cities;
@@ -50,14 +50,18 @@ export function projectionFor(cities: readonly MappedCity[], frame: Frame, box: 
   return projection;
 }
 
-/** The longitude opposite the widest gap between the given ones. */
+/** Lessons cut a class, and sides are named, as on the usual map. A turned one must be worth so many degrees. */
+const worthTurning = 60;
+
+/** The longitude opposite the date line's gap between the given ones, or opposite a much wider one. */
 export function middleLongitude(longitudes: readonly number[]): number {
   const sorted = [...longitudes].sort((a, b) => a - b);
-  let widest = { gap: -1, after: 0 };
-  sorted.forEach((lon, i) => {
-    const next = sorted[i + 1] ?? (sorted[0] ?? 0) + 360;
-    if (next - lon > widest.gap) widest = { gap: next - lon, after: lon };
+  const gaps = sorted.map((after, i) => {
+    const next = sorted[i + 1];
+    const gap = (next ?? (sorted[0] ?? 0) + 360) - after;
+    return { after, gap, worth: next === undefined ? gap + worthTurning : gap };
   });
+  const widest = gaps.reduce((best, each) => (each.worth > best.worth ? each : best));
   const middle = widest.after + widest.gap / 2 + 180;
   return ((middle + 540) % 360) - 180;
 }

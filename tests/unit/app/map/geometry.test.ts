@@ -76,6 +76,15 @@ test("Tokyo and Oregon are neighbours across the Pacific", () => {
   expect(Math.abs(middleLongitude([-77, 8.7]))).toBeLessThan(50);
 });
 
+test("in a class all around the world, what lies west is drawn on the left, Honolulu too", () => {
+  const named = "honolulu oregon lima lagos frankfurt mumbai tokyo sydney".split(" ");
+  for (const places of [cities, cities.filter(({ id }) => named.includes(id))]) {
+    const projection = projectionFor(places, frame, wall);
+    const across = [...places].sort((a, b) => a.lon - b.lon).map(({ lon }) => projection([lon, 0])?.[0] ?? 0);
+    expect(across).toEqual([...across].sort((a, b) => a - b));
+  }
+});
+
 const bodyOf = ({ x, y, r }: CitySpot, side: number): Body => ({
   left: x - r,
   right: x + r,
