@@ -1,5 +1,6 @@
 import * as z from "zod/mini";
 import { limits } from "./limits";
+import { isCount } from "./vector";
 
 /** Of a count. A tab repeats what its peers tell: it may take none for which the server would refuse its trace. */
 const digitsMost = 15;
@@ -9,9 +10,13 @@ const countText = `(?:0|[1-9]\\d{0,${digitsMost - 1}})`;
  * A trace's vector clock without its names: a number for each site, in the order of the pod. Every letter and every
  * event has one, and among forty cities the names would be two thirds of all that a tab sends.
  */
-export const clockRowSchema = z
-  .array(z.int().check(z.gte(0), z.lt(10 ** digitsMost)))
-  .check(z.maxLength(limits.sitesPerPod));
+export const clockRowSchema = z.custom<number[]>(
+  (row) =>
+    Array.isArray(row) &&
+    row.length <= limits.sitesPerPod &&
+    row.every((count) => isCount(count) && count < 10 ** digitsMost),
+  "expected a count for each site",
+);
 
 /** A row as `String` writes it. So the server keeps it, unread: only whoever asks for a trace needs the numbers. */
 export const rowTextSchema = z

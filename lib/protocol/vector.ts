@@ -1,11 +1,29 @@
 import * as z from "zod/mini";
+import { isInside } from "../kernel/changes";
 
 /**
  * A version vector: how many writes of each site are covered. Absent means none. In active-active a
  * site that lost its disk counts on under a new name (`mumbai#3`), hence the longer keys.
  */
-export const vectorSchema = z.record(z.string().check(z.maxLength(48)), z.int().check(z.gte(0)));
-export type Vector = z.infer<typeof vectorSchema>;
+export type Vector = Record<string, number>;
+
+/** One check for the whole: with a schema for each count, reading a write of forty cities took longer than merging it. */
+export const vectorSchema = z.custom<Vector>(
+  (value) =>
+    isInside(value) &&
+    !Array.isArray(value) &&
+    Object.keys(value).every(isStream) &&
+    Object.values(value).every(isCount),
+  "expected counts by site",
+);
+
+function isStream(name: string): boolean {
+  return name.length <= 48 && name !== "__proto__";
+}
+
+export function isCount(value: unknown): value is number {
+  return typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
+}
 
 /** A hybrid logical clock's reading: physical part in ms, and a counter. */
 export const hlcSchema = z.object({

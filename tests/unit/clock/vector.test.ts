@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { covers, mergeVectors, tickVector } from "@/lib/clock/vector";
+import { siteFrameSchema } from "@/lib/protocol/site/message";
 
 const vector = fc.dictionary(fc.constantFrom("mumbai", "pune", "delhi"), fc.nat(4));
 
@@ -23,4 +24,20 @@ test("a tick is covered by no vector that covered only what came before it", () 
       expect(covers(before, after)).toBe(false);
     }),
   );
+});
+
+const isStamp = (stamp: string) =>
+  siteFrameSchema.shape.t.safeParse(JSON.parse(`{"hlc":{"l":0,"c":0},${stamp}}`)).success;
+
+test("a vector from outside is whole counts by short names, and a row as many as a pod has sites", () => {
+  expect(isStamp('"vc":{"mumbai#3":0,"pune":9007199254740991},"row":[0,999999999999999]')).toBe(true);
+  expect(isStamp('"row":[]')).toBe(false);
+  for (const count of ["-1", "0.5", '"1"', "null", "{}", "9007199254740992"]) {
+    expect(isStamp(`"vc":{"pune":${count}}`), count).toBe(false);
+    expect(isStamp(`"vc":{},"row":[${count}]`), count).toBe(false);
+  }
+  for (const vc of ["null", "[]", "1", '{"__proto__":1}', `{"${"x".repeat(49)}":1}`])
+    expect(isStamp(`"vc":${vc}`), vc).toBe(false);
+  for (const row of ["null", "{}", "[1e15]", `[${new Array(41).fill(0)}]`])
+    expect(isStamp(`"vc":{},"row":${row}`), row).toBe(false);
 });
