@@ -30,8 +30,8 @@ export function bury(state: State, key: string, fromLog: boolean): void {
     for (const { stream, seq } of fromLog ? writes : []) state.log.forget(stream, seq);
   }
   state.graves.delete(key);
-  for (const view of Object.values(state.views)) view.touch(key);
   if (!isHeld(state, key)) state.known.delete(key);
+  for (const view of [state.agreed, ...Object.values(state.views)]) view.settle(key);
 }
 
 /** The values that a copy would resurrect: deleted here, and the tombstone dropped since. */

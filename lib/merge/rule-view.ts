@@ -22,6 +22,8 @@ export type ShownKey = ShownValue & { readonly type: DataType };
 /** What one rule shows for every key, computed only when asked and only for keys touched since. */
 export type RuleView = {
   readonly touch: (key: string) => void;
+  /** Looks at a key at once, so that not even its name waits for a reader who may never come. */
+  readonly settle: (key: string) => void;
   /** The present keys as plain data; the same object until something changed. */
   readonly keys: () => Readonly<Record<string, ShownKey>>;
   readonly values: () => Readonly<Record<string, Json>>;
@@ -44,14 +46,16 @@ export function createRuleView(show: (key: string) => ShownValue, base: RuleView
   let keys: Made<ShownKey> | null = null;
   let values: Made<Json> | null = null;
 
+  function look(key: string): void {
+    const next = show(key);
+    if (isPresent(next)) shown.set(key, next);
+    else shown.delete(key);
+    undigested.add(key);
+    keys = values = null;
+  }
+
   function refresh(): void {
-    for (const key of stale) {
-      const next = show(key);
-      if (isPresent(next)) shown.set(key, next);
-      else shown.delete(key);
-      undigested.add(key);
-      keys = values = null;
-    }
+    for (const key of stale) look(key);
     stale.clear();
   }
 
@@ -73,6 +77,12 @@ export function createRuleView(show: (key: string) => ShownValue, base: RuleView
 
   return {
     touch: (key) => stale.add(key),
+    settle(key) {
+      look(key);
+      redigest(key);
+      stale.delete(key);
+      undigested.delete(key);
+    },
     keys() {
       refresh();
       keys = over(base?.keys() ?? null, keys, shown, (each) => each);

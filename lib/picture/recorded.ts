@@ -21,7 +21,7 @@ export type Recorded = {
 };
 
 /** A trace tells neither the lag of a site nor why it refused writes. */
-const silent: SeatReport = { links: [], lagOps: null, cannotWrite: null, diverged: false, dataDigest: "" };
+const silent: SeatReport = { links: [], lagOps: null, cannotWrite: null, diverged: false };
 const conflictsShown = 5;
 
 /** Starts before the first event. */

@@ -7,7 +7,6 @@ import type { LinkRate } from "./link-tally";
 
 type Told = {
   readonly engine: Pick<EngineSnapshot, "lagOps" | "discarded" | "diverged">;
-  readonly dataDigest: string;
   readonly links: readonly LinkInfo[];
   /** Counts of the second just gone. */
   readonly rates: ReadonlyMap<SiteId, LinkRate>;
@@ -15,7 +14,7 @@ type Told = {
 };
 
 /** A seat's own account of itself for console and screen. */
-export function reportOf({ engine, dataDigest, links, rates, cannotWrite }: Told): SeatReport {
+export function reportOf({ engine, links, rates, cannotWrite }: Told): SeatReport {
   return {
     links: worthTelling(links).map(({ to, status, via, rttMs, relayReason }) => ({
       to,
@@ -28,7 +27,6 @@ export function reportOf({ engine, dataDigest, links, rates, cannotWrite }: Told
     lagOps: engine.lagOps,
     cannotWrite: cannotWrite?.slice(0, 300) ?? null,
     diverged: engine.discarded.length > 0 || engine.diverged !== null,
-    dataDigest,
   };
 }
 

@@ -142,7 +142,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
     control.emit(
       "report",
       reportOf({
-        ...{ engine, dataDigest: site.runtime.dataDigest(), cannotWrite: engine.cannotWrite },
+        ...{ engine, cannotWrite: engine.cannotWrite },
         ...{ links: site.links().map((link) => ({ ...link, relayReason: null })), rates: new Map() },
       }),
     );

@@ -23,7 +23,7 @@ test("a server that is late tells phones less often what is new, so that heartbe
   );
   const wall = await openConsole(server, lab);
   followPicture(wall.socket, keepTo(onWall));
-  const report = { links: [], lagOps: null, cannotWrite: null, diverged: false, dataDigest: "" };
+  const report = { links: [], lagOps: null, cannotWrite: null, diverged: false };
   const reporting = setInterval(() => phone.emit("report", report), 20);
   await until("the phone has heard for a while", () => onPhone.length > 6);
   clearInterval(reporting);

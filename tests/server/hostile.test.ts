@@ -201,7 +201,7 @@ test("what fails for one seat ends with its message, or with its connection: the
   const failing = () => {
     throw new Error("a bug");
   };
-  const links = { links: [], lagOps: null, cannotWrite: null, diverged: false, dataDigest: "" };
+  const links = { links: [], lagOps: null, cannotWrite: null, diverged: false };
   Object.assign(open.pods()[0] ?? {}, { setReport: failing });
   first.control.emit("report", links);
   await until("the bug is told of", () => guarded.errors.length === 1);

@@ -6,7 +6,7 @@ import type { FakeSeat } from "../server/fake-seat";
 const messages: Readonly<Record<keyof typeof planes, readonly string[]>> = {
   control: [
     '["trace","pod-1",[{"site":"mumbai","e":1,"vc":{"mumbai":1},"atMs":1,"errMs":0,"wallMs":0,"hlc":[0,0],"kind":"note","text":"x"}]]',
-    '["report",{"links":[],"lagOps":null,"cannotWrite":null,"diverged":false,"dataDigest":""}]',
+    '["report",{"links":[],"lagOps":null,"cannotWrite":null,"diverged":false}]',
     '["signal",{"to":"frankfurt","toIncarnation":1,"signal":{"type":"offer","attempt":1,"sdp":"v=0"}}]',
     '["command",{"do":"kick","site":"mumbai"}]',
     '["run",{"opId":"a:1","session":"a","op":{"f":"get","key":"x"}}]',

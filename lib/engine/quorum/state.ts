@@ -142,9 +142,13 @@ export function take(state: Quorum, version: Version, way: Way, read?: Versions)
 
 /** Replaces what is held of an owned key. */
 export function hold(state: Quorum, key: string, versions: Versions): void {
-  if (versions.length === 0) state.held.delete(key);
-  else state.held.set(key, versions);
-  state.shown.touch(key);
+  if (versions.length === 0) {
+    state.held.delete(key);
+    state.shown.settle(key);
+  } else {
+    state.held.set(key, versions);
+    state.shown.touch(key);
+  }
   state.merkle.touch(key);
 }
 

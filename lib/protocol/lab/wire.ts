@@ -122,7 +122,6 @@ export const seatReportSchema = z.object({
   lagOps: z.nullable(z.int()),
   cannotWrite: z.nullable(z.string().check(z.maxLength(300))),
   diverged: z.boolean(),
-  dataDigest: z.string().check(z.maxLength(64)),
 });
 export type SeatReport = z.infer<typeof seatReportSchema>;
 

@@ -161,8 +161,7 @@ function createSeatFace(options: {
       const engine = running.snapshot();
       connection.report(
         reportOf({
-          ...{ engine, dataDigest: running.runtime.dataDigest() },
-          ...{ links: running.links(), rates: running.takeRates() },
+          ...{ engine, links: running.links(), rates: running.takeRates() },
           cannotWrite: whyNoWrite(news, running, engine),
         }),
       );

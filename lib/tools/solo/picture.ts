@@ -58,7 +58,6 @@ function reportOf(world: World, host: SimSite): SeatReport {
   return {
     links: others.map(({ site }) => linkOf(site, world.network.condition(host.site, site))),
     ...{ lagOps, cannotWrite, diverged: discarded.length > 0 || diverged !== null },
-    dataDigest: host.dataDigest(),
   };
 }
 

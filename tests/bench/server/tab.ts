@@ -223,5 +223,5 @@ function reportFrom(site: string, pod: readonly string[]): SeatReport {
       };
     });
   const engine = { lagOps: 0, discarded: [], diverged: null };
-  return reportOf({ engine, dataDigest: "", links, rates: new Map(), cannotWrite: null });
+  return reportOf({ engine, links, rates: new Map(), cannotWrite: null });
 }
