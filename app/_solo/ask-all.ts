@@ -23,12 +23,16 @@ function ask(worker: Worker, question: Omit<Question, "id">): number {
   return asked;
 }
 
-/** Starts two Workers ahead of time and has each run a simulation, so that the JavaScript engine has optimised it. */
+/** One system for each mode of the engine. Code that was optimised for one alone is thrown away at the next. */
+const rehearsed = ["riak", "yjs", "etcd-raft", "redis-sentinel"];
+
+/** Starts two Workers ahead of time and has each run some seconds, so that the JavaScript engine has compiled them. */
 export function wakeWorkers(): void {
   if (idle.length > 0) return;
   const woken = Array.from({ length: Math.min(2, crowd()) }, hire);
-  for (const worker of woken) {
-    ask(worker, { scenario: { ...firstRun, durationMs: 30_000 }, preset: "postgres-async", chance: null });
+  for (const preset of rehearsed) {
+    const scenario = { ...firstRun, cluster: { preset }, durationMs: 5_000 };
+    for (const worker of woken) ask(worker, { scenario, preset, chance: null });
   }
   idle.push(...woken);
 }
