@@ -99,8 +99,8 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
   function record(site: Outsider, body: TraceBody): void {
     const e = (lastE.get(site) ?? 0) + 1;
     const wallMs = clock.wall();
-    const stamp = { site, e, vc: { [site]: e }, atMs: nowMs(), errMs: 0, wallMs };
-    const event: TraceEvent = { ...stamp, hlc: [Math.floor(wallMs), 0], ...body };
+    const hlc: TraceEvent["hlc"] = [Math.floor(wallMs), 0];
+    const event: TraceEvent = { site, e, vc: { [site]: e }, atMs: nowMs(), errMs: 0, wallMs, hlc, ...body };
     testimony.know(event);
     add([event]);
   }

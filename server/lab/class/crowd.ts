@@ -35,6 +35,7 @@ export function createCrowd(options: {
   const { code } = log.state();
   const awaySince = new Map<SeatId, number>();
   let told = "null";
+  let known: LabState | null = null;
   let cancel = clock.after(0, look);
 
   function look(): void {
@@ -82,7 +83,10 @@ export function createCrowd(options: {
       return null;
     },
     changed() {
-      const task = taskOf(log.state());
+      // Every report and every batch of a trace comes by here.
+      if (known === log.state()) return;
+      known = log.state();
+      const task = taskOf(known);
       const text = JSON.stringify(task);
       if (text === told) return;
       told = text;
