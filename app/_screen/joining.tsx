@@ -11,7 +11,7 @@ export function HowToJoin({ className }: { readonly className: string }) {
   return (
     <section aria-label="How to join" className={`w-[35em] shrink-0 ${className}`}>
       <QrCode text={`${origin}/lab/${code}`} quiet={2} className="-m-[2.375em] size-[39.75em]" />
-      <p className="mt-[0.32em] -ml-[0.04em] font-mono text-[10.25em] leading-none font-strong tracking-tight">
+      <p className="mt-[0.32em] -ml-[0.04em] font-mono text-[10.25em] leading-none font-strong tracking-tight whitespace-nowrap">
         {code}
       </p>
       <Address url={origin} className="mt-[0.33em] font-sans text-[max(3em,2.25rem)] leading-[1.2]" />

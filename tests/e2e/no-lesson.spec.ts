@@ -9,6 +9,7 @@ test("without a lesson the wall shows the way in until something breaks, and the
 }) => {
   const lab = await createLab(server, { preset: "postgres-async", sites: 3 });
   const [wall, console] = [await context.newPage(), await context.newPage()];
+  await wall.setViewportSize({ width: 1920, height: 1080 });
   await wall.goto(`${server.origin}/screen/${lab.code}`);
   await console.goto(lab.consoleUrl);
   const door = wall.getByRole("img", { name: /^QR code/ });
@@ -16,6 +17,10 @@ test("without a lesson the wall shows the way in until something breaks, and the
   await meshed(tabs);
   await expect(wall.getByRole("heading", { name: "Mumbai leads." })).toBeVisible();
   await expect(door).toBeVisible();
+  const lines = await wall
+    .getByText(lab.code, { exact: true })
+    .evaluate((code) => code.clientHeight / Number.parseFloat(getComputedStyle(code).lineHeight));
+  expect(Math.round(lines)).toBe(1);
   const leader = await primaryOf(tabs);
   await expect(leader.page.getByText("pod-1")).toHaveCount(0);
 
