@@ -1,5 +1,5 @@
 import type { Cluster } from "../protocol/cluster";
-import type { FinalState } from "../protocol/report";
+import type { FinalState } from "../protocol/final-state";
 import type { TraceEvent } from "../protocol/trace";
 
 /**

@@ -1,7 +1,7 @@
 import * as z from "zod/mini";
 import { clusterSchema } from "./cluster";
 import { errorCodeNames } from "./error-code";
-import { positionSchema } from "./position";
+import { finalStateSchema } from "./final-state";
 import { roleSchema } from "./view";
 
 const count = z.int().check(z.gte(0));
@@ -49,14 +49,6 @@ const roleChangeSchema = z.object({
   epoch: z.int(),
 });
 export type RoleChange = z.infer<typeof roleChangeSchema>;
-
-export const finalStateSchema = z.object({
-  role: roleSchema,
-  epoch: z.int(),
-  position: positionSchema,
-  keys: z.record(z.string(), z.json()),
-});
-export type FinalState = z.infer<typeof finalStateSchema>;
 
 /**
  * A fault after which writes that were succeeding no longer did, and how the cluster came out of it.

@@ -3,9 +3,9 @@ import { besideOf } from "../history/evidence";
 import { jsonBytes } from "../kernel/json";
 import { ruleFor } from "../merge/rules/app";
 import { isFunction, isMergedByFunction, type MergeRule } from "../protocol/cluster";
+import type { FinalState } from "../protocol/final-state";
 import type { SiteInspection } from "../protocol/lab/wire";
 import { limits } from "../protocol/limits";
-import type { FinalState } from "../protocol/report";
 
 /** What the site holds, for the lab's report; null while it is down, and where it does not fit one frame. */
 export function inspectionOf(engine: EngineSnapshot | null): SiteInspection {

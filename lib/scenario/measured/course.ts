@@ -1,5 +1,6 @@
 import { canonicalJson } from "../../kernel/json";
-import type { FinalState, ReportOp } from "../../protocol/report";
+import type { FinalState } from "../../protocol/final-state";
+import type { ReportOp } from "../../protocol/report";
 import type { Course, PlannedRun } from "./measured";
 import { faultMs, firstSite, insider, leastTimeouts, outsider, reader } from "./schedule";
 

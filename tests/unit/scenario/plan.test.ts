@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import type { CheckResult, FinalState, Metrics } from "../../../lib/protocol/report";
+import type { FinalState } from "../../../lib/protocol/final-state";
+import type { CheckResult, Metrics } from "../../../lib/protocol/report";
 import { judge } from "../../../lib/scenario/expect";
 import { planOf } from "../../../lib/scenario/plan";
 import { jsonPath } from "../../../lib/scenario/problem";
