@@ -1,5 +1,5 @@
 "use client";
-import { type RefObject, useLayoutEffect, useState, useSyncExternalStore } from "react";
+import { type RefObject, useCallback, useLayoutEffect, useState, useSyncExternalStore } from "react";
 
 /** An element's size in CSS pixels, and the height of its letters. */
 type Size = { readonly width: number; readonly height: number; readonly em: number };
@@ -24,17 +24,28 @@ export function useSize(element: RefObject<Element | null>): Size | null {
   return size;
 }
 
-const wide = "(width >= 64rem)";
-
-function watchWide(changed: () => void): () => void {
-  const query = matchMedia(wide);
-  query.addEventListener("change", changed);
-  return () => query.removeEventListener("change", changed);
+/** Pages are built as for a laptop, where each of these queries holds. */
+function useMedia(query: string): boolean {
+  const watch = useCallback(
+    (changed: () => void) => {
+      const media = matchMedia(query);
+      media.addEventListener("change", changed);
+      return () => media.removeEventListener("change", changed);
+    },
+    [query],
+  );
+  return useSyncExternalStore(
+    watch,
+    () => matchMedia(query).matches,
+    () => true,
+  );
 }
 
-const isWide = (): boolean => matchMedia(wide).matches;
+export function useLandscape(): boolean {
+  return useMedia("(orientation: landscape)");
+}
 
 /** True on a laptop or a wall, where the map has words over it; a phone shows them one below the other. */
 export function useWide(): boolean {
-  return useSyncExternalStore(watchWide, isWide, () => true);
+  return useMedia("(width >= 64rem)");
 }

@@ -4,6 +4,7 @@ import type { SidePicture } from "@/lib/protocol/lab/lesson";
 import type { LabPicture, PodPicture, SitePicture } from "@/lib/protocol/lab/picture";
 import { isHere } from "@/lib/protocol/view";
 import { clockTime } from "../_kit/format";
+import { useLandscape } from "../_kit/use-size";
 import { useTicking } from "../_kit/use-store";
 import { CitiesAloud } from "../_map/marks";
 import { leadersOf, mapOf } from "../_map/of-lab";
@@ -32,7 +33,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const unit = unitOf(lab);
   const sides = parts.map((side) => ({ ...side, figure: sideFigure(side, unit, pod) }));
   const apart = isTorn && pod.cutSinceMs !== null ? `, apart for ${clockTime(now - pod.cutSinceMs)}` : "";
-  const isOpen = isGathering(lab);
+  const isOpen = useLandscape() && isGathering(lab);
   const news = lostWords(lab, pod) ?? (isTorn || isOpen ? "" : undefined);
   return (
     <Wall>
@@ -45,7 +46,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
           head={<Headline>{isTorn ? riftHeadline(parts) : calmHeadline(pod, lab.cities)}</Headline>}
           foot={<ActFoot lab={lab} more={apart} right={(!isTorn && pod.conflicts[0]?.plain) || news} />}
         />
-        {isOpen && <HowToJoin className="absolute top-60 left-24 text-[0.74rem] portrait:hidden" />}
+        {isOpen && <HowToJoin className="absolute top-60 left-24 text-[0.74rem]" />}
         <CitiesAloud cities={cities} />
       </main>
     </Wall>

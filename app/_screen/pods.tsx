@@ -1,5 +1,6 @@
 import type { CSSProperties } from "react";
 import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import { useLandscape } from "../_kit/use-size";
 import { useTicking } from "../_kit/use-store";
 import { CitiesAloud } from "../_map/marks";
 import { mapOf } from "../_map/of-lab";
@@ -15,12 +16,12 @@ const room = { top: 1.5, right: 1.5, bottom: 1.5, left: 1.5 };
 
 /** Several systems side by side, each with the one thing that is true of it. */
 export function Pods({ lab, pods }: { readonly lab: LabPicture; readonly pods: readonly PodPicture[] }) {
-  const isOpen = isGathering(lab);
+  const isOpen = useLandscape() && isGathering(lab);
   return (
     <Wall isLong>
       <main className="flex min-h-0 flex-1 gap-18 px-24 py-12 portrait:px-10">
         <h1 className="sr-only">{pods.length} systems side by side</h1>
-        {isOpen && <HowToJoin className="self-center text-[0.74rem] portrait:hidden" />}
+        {isOpen && <HowToJoin className="self-center text-[0.74rem]" />}
         <div
           style={{ "--columns": Math.ceil(Math.sqrt(pods.length)) } as CSSProperties}
           className="grid min-w-0 flex-1 auto-rows-fr grid-cols-[repeat(var(--columns),minmax(0,1fr))] gap-x-10 gap-y-6 portrait:grid-cols-1"

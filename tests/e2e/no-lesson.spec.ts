@@ -21,6 +21,10 @@ test("without a lesson the wall shows the way in until something breaks, and the
     .getByText(lab.code, { exact: true })
     .evaluate((code) => code.clientHeight / Number.parseFloat(getComputedStyle(code).lineHeight));
   expect(Math.round(lines)).toBe(1);
+  // Upright there is no room beside the map.
+  await wall.setViewportSize({ width: 390, height: 844 });
+  await expect(wall.locator("footer")).toContainText(lab.code);
+  await wall.setViewportSize({ width: 1920, height: 1080 });
   const leader = await primaryOf(tabs);
   await expect(leader.page.getByText("pod-1")).toHaveCount(0);
 
