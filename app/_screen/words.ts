@@ -1,6 +1,7 @@
 import { isServedAcross } from "@/lib/protocol/deciders";
-import type { ActPicture, ActResult, SidePicture } from "@/lib/protocol/lab/lesson";
+import type { ActPicture, ActResult } from "@/lib/protocol/lab/lesson";
 import type { LabPicture } from "@/lib/protocol/lab/picture";
+import type { SeatSide } from "@/lib/protocol/lab/seat-picture";
 
 const small = ["No", "One", "Two", "Three", "Four", "Five"] as const;
 /** "Two leaders", "1 leader": few are a word, many a number. */
@@ -26,7 +27,7 @@ export function secondsWords(ms: number): string {
 }
 
 /** The headline of a rift: who says yes, as it is. */
-export function riftHeadline(sides: readonly SidePicture[]): string {
+export function riftHeadline(sides: readonly SeatSide[]): string {
   const writing = sides.filter(({ canWrite }) => canWrite);
   const silent = sides.filter(({ canWrite }) => !canWrite);
   const served = writing.filter(isServedAcross);

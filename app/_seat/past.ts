@@ -1,6 +1,5 @@
 import { useEffect, useRef, useState } from "react";
-import type { SidePicture } from "@/lib/protocol/lab/lesson";
-import type { PodPicture } from "@/lib/protocol/lab/picture";
+import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-picture";
 import { isHere } from "@/lib/protocol/view";
 import type { RunningSeat } from "@/lib/session/view-model";
 import type { NameOf } from "../_site/names";
@@ -13,7 +12,7 @@ export type Past = {
   /** Who led before; null where nobody is known to have. */
   readonly before: string | null;
   /** How the network was cut last, also after it has healed. */
-  readonly sides: readonly SidePicture[];
+  readonly sides: readonly SeatSide[];
 };
 
 /** The same object again where nothing is new. */
@@ -32,7 +31,7 @@ export function pastOf(past: Past | null, { act, podPicture }: RunningSeat): Pas
  */
 export function beforeWords(
   { before }: Pick<Past, "before">,
-  pod: Pick<PodPicture, "sites"> | null,
+  pod: Pick<SeatPod, "sites"> | null,
   nameOf: NameOf,
 ): string | null {
   if (before === null) return null;

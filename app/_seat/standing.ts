@@ -1,14 +1,13 @@
 import { isServedAcross } from "@/lib/protocol/deciders";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { SidePicture } from "@/lib/protocol/lab/lesson";
-import type { PodPicture } from "@/lib/protocol/lab/picture";
+import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-picture";
 import { noMajorityWords } from "../_site/majority";
 
 /** A cut network as one city sees it. */
 export type Cut = {
-  readonly sides: readonly SidePicture[];
-  readonly mine: SidePicture;
-  readonly others: readonly SidePicture[];
+  readonly sides: readonly SeatSide[];
+  readonly mine: SeatSide;
+  readonly others: readonly SeatSide[];
   /** The links of a site are its city's only ways out. A city without one may be led to a site on any side. */
   readonly hasSite: boolean;
 };
@@ -31,12 +30,12 @@ export type Standing =
     };
 
 /** The city that holds everything, where a system is one server. */
-export function onlyServer(pod: PodPicture | null): string | null {
+export function onlyServer(pod: SeatPod | null): string | null {
   return pod?.view.cluster.mode === "single" ? (pod.view.members[0] ?? null) : null;
 }
 
 /** `leads`: whether this tab's own engine is primary. It knows a moment before the server's picture says so. */
-export function standingOf(pod: PodPicture | null, city: SiteId, leads: boolean): Standing {
+export function standingOf(pod: SeatPod | null, city: SiteId, leads: boolean): Standing {
   if (pod === null) return { is: "plain" };
   const { mode } = pod.view.cluster;
   const cut = cutSeenFrom(pod, city);
@@ -52,7 +51,7 @@ export function standingOf(pod: PodPicture | null, city: SiteId, leads: boolean)
   return cut === null ? { is: "plain" } : { is: "cut", cut };
 }
 
-function cutSeenFrom({ sides, sites }: PodPicture, city: SiteId): Cut | null {
+function cutSeenFrom({ sides, sites }: SeatPod, city: SiteId): Cut | null {
   const side = sides.find(({ cities }) => cities.includes(city));
   if (side === undefined) return null;
   const hasSite = sites.some(({ id }) => id === city);
@@ -80,7 +79,7 @@ export function toneOf(standing: Standing): Tone {
 }
 
 /** The name of the side that a city is on; null where it is on none. */
-export function sideOf(sides: readonly SidePicture[], city: string): string | null {
+export function sideOf(sides: readonly SeatSide[], city: string): string | null {
   return sides.find(({ cities }) => cities.some((each) => each === city))?.name ?? null;
 }
 
@@ -107,6 +106,6 @@ export const toneClasses: Readonly<Record<Tone, string>> = {
 const tints: readonly Tone[] = ["ice", "sand", "heath"];
 
 /** The tint of a side, the same as on the class's map. */
-export function toneOfSide(sides: readonly SidePicture[], side: SidePicture): Tone {
+export function toneOfSide(sides: readonly SeatSide[], side: SeatSide): Tone {
   return tints[sides.indexOf(side) % tints.length] ?? "heath";
 }

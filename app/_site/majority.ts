@@ -1,12 +1,11 @@
 import { isCertified, votersOf } from "@/lib/protocol/deciders";
-import type { SidePicture } from "@/lib/protocol/lab/lesson";
-import type { PodPicture } from "@/lib/protocol/lab/picture";
+import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-picture";
 import { isHere } from "@/lib/protocol/view";
 
 type Deciders = { readonly near: number; readonly all: number };
 
 /** Where a majority decides, how many of it are among these cities. */
-function decidersAmong(cities: readonly string[], { view, sites }: PodPicture): Deciders | null {
+function decidersAmong(cities: readonly string[], { view, sites }: SeatPod): Deciders | null {
   if (view.cluster.mode !== "consensus" && !isCertified(view.cluster)) return null;
   const voters = votersOf(view);
   const near = sites.filter((site) => isHere(site) && cities.includes(site.id) && voters.includes(site.id));
@@ -14,13 +13,13 @@ function decidersAmong(cities: readonly string[], { view, sites }: PodPicture): 
 }
 
 /** That one number says which side goes on. */
-export function decidersWords({ cities }: SidePicture, pod: PodPicture): string | null {
+export function decidersWords({ cities }: SeatSide, pod: SeatPod): string | null {
   const deciders = decidersAmong(cities, pod);
   return deciders && `${deciders.near} of the ${deciders.all} that decide`;
 }
 
 /** Why nobody can be chosen to lead: those who decide are nowhere more than half. Null where somebody can. */
-export function noMajorityWords(pod: PodPicture): string | null {
+export function noMajorityWords(pod: SeatPod): string | null {
   const { sides, sites } = pod;
   const parts = sides.length > 0 ? sides.map(({ cities }) => cities) : [sites.map(({ id }) => id)];
   const largest = parts

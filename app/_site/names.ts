@@ -1,5 +1,5 @@
 import type { Json } from "@/lib/kernel/json";
-import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import type { SeatPicture, SeatPod } from "@/lib/protocol/lab/seat-picture";
 import { valuesIn } from "@/lib/protocol/siblings";
 import { shortValue } from "../_kit/format";
 
@@ -12,13 +12,13 @@ const outsiders: Readonly<Record<string, string>> = {
 };
 
 /** Names of a pod's nodes; an unknown id is shown as it is. */
-export function namesOf(pod: PodPicture | null): NameOf {
+export function namesOf(pod: SeatPod | null): NameOf {
   const cities = new Map(pod?.sites.map((site) => [site.id as string, site.city]) ?? []);
   return (node) => cities.get(node) ?? outsiders[node] ?? node;
 }
 
 /** The same for a whole class: its customers are cities too. */
-export function namesOfClass(lab: LabPicture | null): NameOf {
+export function namesOfClass(lab: SeatPicture | null): NameOf {
   const cities = new Map(lab?.cities.map(({ site, city }) => [site as string, city]) ?? []);
   const inPods = lab?.pods.map(namesOf) ?? [];
   return (node) => {

@@ -61,6 +61,6 @@ export function hasNoLog({ mode, merge }: { readonly mode: string; readonly merg
  * True for a side of a cut whose sites cannot write, and whose cities without a site can all the same, since they reach
  * a leader on another side.
  */
-export function isServedAcross({ canWrite, why }: SidePicture): boolean {
+export function isServedAcross({ canWrite, why }: Pick<SidePicture, "canWrite" | "why">): boolean {
   return canWrite && why !== null;
 }

@@ -1,16 +1,12 @@
 import * as z from "zod/mini";
-import type { Json } from "../kernel/json";
 import { errorCodeNames } from "./error-code";
 import { nodeIdSchema, opIdSchema, siteIdSchema } from "./ids";
 import { outageSchema, podFiguresSchema } from "./lab/picture";
 import { cityLossSchema } from "./lab/seat";
 import { positionSchema } from "./position";
+import { faultEventSchema, json, stamp } from "./trace-stamp";
 import { roleSchema } from "./view";
 
-const json = z.pipe(
-  z.unknown(),
-  z.transform((value) => (value ?? null) as Json),
-);
 const byCity = z.record(z.string(), z.int());
 /** What everything up to an event had come to, so that figures need nothing that is older than it. */
 const countedSchema = z.object({
@@ -33,18 +29,6 @@ const operationFields = {
   f: z.string(),
   key: z.string(),
   arg: json,
-};
-
-/** Where and when, on the observer's clock. */
-const stamp = {
-  site: nodeIdSchema,
-  /** The site's own counter: from 1, no gaps. */
-  e: z.int().check(z.gte(1)),
-  vc: z.record(z.string(), z.int()),
-  atMs: z.number(),
-  errMs: z.number().check(z.gte(0)),
-  wallMs: z.number(),
-  hlc: z.tuple([z.number(), z.int()]),
 };
 
 /**
@@ -156,13 +140,7 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     state: z.enum(["alive", "suspect", "dead", "asleep"]),
     evidence: z.string(),
   }),
-  z.object({
-    ...stamp,
-    kind: z.literal("fault"),
-    verb: z.string(),
-    fields: json,
-    cause: z.enum(["planned", "accident", "reaction"]),
-  }),
+  faultEventSchema,
   z.object({
     ...stamp,
     kind: z.literal("note"),

@@ -4,8 +4,9 @@ import type { LinkInfo } from "../net/link";
 import type { PodId, SiteId } from "../protocol/ids";
 import type { Command } from "../protocol/lab/command";
 import type { ActQuestion, ActStep, ActTask, Tried } from "../protocol/lab/lesson";
-import type { LabPicture, PodPicture } from "../protocol/lab/picture";
+import type { LabPicture } from "../protocol/lab/picture";
 import type { LostWrite } from "../protocol/lab/seat";
+import type { SeatPicture, SeatPod } from "../protocol/lab/seat-picture";
 import type { ApiError } from "../protocol/lab/wire";
 import type { Operation, Outcome } from "../protocol/operation";
 import type { TraceEvent } from "../protocol/trace";
@@ -43,9 +44,9 @@ type SeatFacts = {
   /** One sentence: why a write here would not be acknowledged now; null when it would. */
   readonly cannotWrite: string | null;
   /** The class as the server last described it: every city, the lesson, this seat's pod; null before the first picture. */
-  readonly picture: LabPicture | null;
+  readonly picture: SeatPicture | null;
   /** The pod that this seat is a part or a customer of; null while there is none. */
-  readonly podPicture: PodPicture | null;
+  readonly podPicture: SeatPod | null;
   /** The act under way; null in the lobby and in a lab without a lesson. */
   readonly act: SeatAct | null;
   /** This seat's own operations, newest first, at most 100. `outcome.servedBy` is the city that saved it. */

@@ -4,13 +4,9 @@ import { rowTextSchema } from "../../lib/protocol/clock-row";
 import { linkCondition } from "../../lib/protocol/faults";
 import { opIdSchema, podIdSchema, sessionIdSchema } from "../../lib/protocol/ids";
 import { triedSchema } from "../../lib/protocol/lab/lesson";
-import {
-  type ApiError,
-  seatReportSchema,
-  signalToSchema,
-  traceBatchSchema,
-} from "../../lib/protocol/lab/wire";
+import { type ApiError, seatReportSchema, signalToSchema } from "../../lib/protocol/lab/wire";
 import { operationSchema, unserved } from "../../lib/protocol/operation";
+import { traceEventSchema } from "../../lib/protocol/trace";
 import { apiError } from "../api-error";
 import { runCommand } from "../lab/commands";
 import type { Lab } from "../lab/lab";
@@ -24,6 +20,7 @@ import type { ControlSocket } from "./rooms";
 const nothing = z.tuple([]);
 const reportMessage = z.compile(z.tuple([seatReportSchema]));
 const signalMessage = z.tuple([signalToSchema]);
+const traceBatchSchema = z.array(traceEventSchema).max(500);
 const traceMessage = z.compile(
   z.union([
     z.tuple([podIdSchema, traceBatchSchema, z.array(rowTextSchema).optional()]),

@@ -1,6 +1,7 @@
 import { changesBetween } from "../../lib/kernel/changes";
 import type { LabCode, PodId } from "../../lib/protocol/ids";
 import type { LabPicture, PodPicture } from "../../lib/protocol/lab/picture";
+import { type SeatPicture, seatPictureOf } from "../../lib/protocol/lab/seat-picture";
 import { limits } from "../../lib/protocol/limits";
 import { isOfFirstVersion } from "../gateway/first-version";
 import {
@@ -45,18 +46,8 @@ function forEverybody(picture: LabPicture): LabPicture {
   return { ...picture, teacher: null };
 }
 
-/** The same for a seat: its own pod only, and none of the links that are not its own. */
-function forSeat(picture: LabPicture, pod: PodId | null): LabPicture {
-  const pods = picture.pods.filter(({ id }) => pod === null || id === pod);
-  return { ...forEverybody(picture), pods: pods.map(withoutPairs) };
-}
-
-/**
- * Leaves out what is listed for each pair of sites, since that grows with the square of the class. A tab knows its
- * own links, and the picture still has the sides of a cut.
- */
-function withoutPairs(pod: PodPicture): PodPicture {
-  return { ...pod, links: [], faults: { ...pod.faults, links: [] } };
+function withPod(picture: LabPicture, pod: PodId | null): LabPicture {
+  return { ...forEverybody(picture), pods: picture.pods.filter(({ id }) => pod === null || id === pod) };
 }
 
 /** In a large pod only those links are told of that have something to tell. */
@@ -82,7 +73,12 @@ export function createBroadcast(options: {
   function seatsIn(pod: PodId | null): Onlookers {
     const known = seats.get(pod);
     if (known !== undefined) return known;
-    const opened = createOnlookers(control, seatsRoom(lab, pod), (picture) => forSeat(picture, pod));
+    const opened = createOnlookers(
+      control,
+      seatsRoom(lab, pod),
+      (picture) => withPod(picture, pod),
+      seatPictureOf,
+    );
     seats.set(pod, opened);
     return opened;
   }
@@ -154,13 +150,14 @@ type Onlookers = {
   readonly show: (picture: LabPicture) => void;
 };
 
-/** The pages in `room`; `seen` is what of a picture they may see. */
+/** The pages in `room`; `seen` is what of a picture they may see, `drawn` what of that they have a use for. */
 function createOnlookers(
   control: ControlPlane,
   room: string,
   seen: (picture: LabPicture) => LabPicture,
+  drawn: (seen: LabPicture) => LabPicture | SeatPicture = (all) => all,
 ): Onlookers {
-  let shown: LabPicture | null = null;
+  let shown: LabPicture | SeatPicture | null = null;
   /**
    * Pages that have joined since the last picture. Theirs is a later one than the others have, so the next changes do
    * not apply to it: they get a whole picture.
@@ -174,13 +171,13 @@ function createOnlookers(
     enter(socket, picture) {
       const isFirst = isOfFirstVersion(socket);
       void socket.join([room, isFirst ? first : newcomers]);
-      socket.emit("picture", isFirst ? seen(picture) : [seen(picture)]);
+      socket.emit("picture", isFirst ? seen(picture) : [drawn(seen(picture))]);
     },
     show(picture) {
-      const next = seen(picture);
+      const next = drawn(seen(picture));
       const changes = changesBetween(shown, next);
       if (changes !== null) control.to(room).except([newcomers, first]).emit("picture", changes);
-      if (control.adapter.rooms.has(first)) control.to(first).emit("picture", next);
+      if (control.adapter.rooms.has(first)) control.to(first).emit("picture", seen(picture));
       if (control.adapter.rooms.has(newcomers)) {
         control.to(newcomers).emit("picture", [next]);
         control.in(newcomers).socketsLeave(newcomers);

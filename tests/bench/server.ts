@@ -121,7 +121,10 @@ export async function fill(
 }
 
 async function loadBare(tickets: readonly Ticket[], like: Load): Promise<Load> {
-  const news = [like.news / like.seconds / tickets.length, Math.round(like.newsBytes / like.news)];
+  const news = [
+    like.news / like.seconds / tickets.length,
+    Math.round(like.newsBytes / Math.max(1, like.news)),
+  ];
   const bare = spawn(process.execPath, [nodeOptions, "--import", "tsx", bareScript, ...news.map(String)], {
     stdio: ["ignore", "pipe", "inherit"],
   });

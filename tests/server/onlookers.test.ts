@@ -1,7 +1,17 @@
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { LabPicture } from "../../lib/protocol/lab/picture";
+import { seatPictureSchema } from "../../lib/protocol/lab/seat-picture";
 import { authOf, join } from "./fake-seat";
-import { command, connect, createLab, followPicture, openConsole, startServer, until } from "./harness";
+import {
+  claimSeat,
+  command,
+  connect,
+  createLab,
+  followPicture,
+  openConsole,
+  startServer,
+  until,
+} from "./harness";
 
 test("who has followed a class all along and who comes late see the same picture, on phones and on the wall", async () => {
   const server = await startServer();
@@ -23,18 +33,19 @@ test("who has followed a class all along and who comes late see the same picture
   const late = await openConsole(server, lab);
   const second = await phone(1);
   const nowOf = (picture: LabPicture | null | undefined) => picture?.pods[0]?.nowMs;
-  for (const shown of [() => [early.picture, late.picture], () => onPhones]) {
-    for (const _ of [1, 2, 3]) {
-      const since = nowOf(shown()[0]);
-      await until("the next picture", () => {
-        const [one, other] = shown().map(nowOf);
-        return one !== since && one === other;
-      });
-      const [one, other] = shown();
-      expect(one).toEqual(other);
-    }
-    expect(shown()[0]?.pods[0]?.faults.links).toHaveLength(shown() === onPhones ? 0 : 2);
+  for (const _ of [1, 2, 3]) {
+    const since = nowOf(early.picture);
+    await until(
+      "the next picture",
+      () => nowOf(early.picture) !== since && nowOf(early.picture) === nowOf(late.picture),
+    );
+    expect(late.picture).toEqual(early.picture);
   }
+  expect(late.picture?.pods[0]?.faults.links).toHaveLength(2);
+  await vi.waitFor(() => {
+    const forSeats = seatPictureSchema.parse(late.picture);
+    expect(onPhones).toEqual([forSeats, forSeats]);
+  }, 10_000);
   for (const each of [...seats, early.socket, late.socket, first, second]) each.close();
   await server.close();
   expect(server.errors).toEqual([]);
@@ -44,18 +55,24 @@ function never(): never {
   throw new Error("there are two seats");
 }
 
-test("a class of forty costs its phones a fraction of the whole picture, however busy it is", async () => {
+test("phones are sent nothing while writes are only saved and copied, and of what does happen just the change", async () => {
   const server = await startServer();
-  const lab = await createLab(server, { sites: 40 });
-  const seats = await Promise.all(Array.from({ length: 40 }, () => join(server, lab.code)));
-  for (const seat of seats) seat.keepBeating();
-  const sizes: number[] = [];
-  const watching = await connect(server, "control", authOf(seats[0]?.claim ?? never()), (socket) =>
-    socket.on("picture", (changes) => sizes.push(JSON.stringify(changes).length)),
+  const lab = await createLab(server, { sites: 4 });
+  await command(server, lab, { do: "addBots", count: 3 });
+  const told: unknown[] = [];
+  const phone = await connect(server, "control", authOf(await claimSeat(server, lab.code)), (socket) =>
+    socket.on("picture", (changes) => told.push(changes)),
   );
-  await until("it has heard for a while", () => sizes.length > 4);
-  const [whole = 0] = sizes;
-  expect(Math.max(...sizes.slice(3))).toBeLessThan(whole / 5);
-  for (const each of [...seats, watching]) each.close();
+  const wall = await openConsole(server, lab);
+  const saved = () => wall.picture?.pods[0]?.figures.writesOk ?? 0;
+  await command(server, lab, { do: "traffic", ratePerSec: 20 });
+  let last = { pictures: 0, saved: 0 };
+  await until("two seconds of writes have passed without a picture", () => {
+    if (told.length > last.pictures) last = { pictures: told.length, saved: saved() };
+    return saved() > last.saved + 25;
+  });
+  await command(server, lab, { do: "freeze" });
+  await expect.poll(() => told).toContainEqual({ frozen: [true] });
+  for (const each of [phone, wall.socket]) each.close();
   await server.close();
 });

@@ -1,7 +1,7 @@
 "use client";
 import { presetWords } from "@/lib/lesson/system-words";
 import { ruleFacts } from "@/lib/merge/rules/facts";
-import type { PodPicture } from "@/lib/protocol/lab/picture";
+import type { SeatPod } from "@/lib/protocol/lab/seat-picture";
 import { voiceOf } from "@/lib/scenario/presets/voices";
 import type { RunningSeat } from "@/lib/session/view-model";
 import type { SiteState } from "../../_site/site-state";
@@ -60,7 +60,7 @@ export function InItsWords({ view: { ops, podPicture } }: { readonly view: Runni
 }
 
 /** Which system this pod is a miniature of; another tab tells more. */
-export function ClusterLine({ pod }: { readonly pod: PodPicture }) {
+export function ClusterLine({ pod }: { readonly pod: SeatPod }) {
   return (
     <p className="py-4 text-words wide:py-0">
       {pod.preset === null ? (
@@ -84,7 +84,7 @@ export function ClusterLine({ pod }: { readonly pod: PodPicture }) {
   );
 }
 
-function settingWords({ view: { cluster } }: PodPicture): string {
+function settingWords({ view: { cluster } }: SeatPod): string {
   if (cluster.mode !== "active-active") return cluster.mode;
   return `${cluster.mode}, merge rule "${ruleFacts[cluster.merge].name}"`;
 }

@@ -1,15 +1,15 @@
-import type { SidePicture } from "@/lib/protocol/lab/lesson";
+import type { SeatSide } from "@/lib/protocol/lab/seat-picture";
 import { cx } from "../../_kit/cx";
 import type { NameOf } from "../../_site/names";
 import { HeardMark } from "../heard";
 import { sideOf, toneOfSide } from "../standing";
 import type { Line } from "./lines";
 
-type Writers = { readonly nameOf: NameOf; readonly sides: readonly SidePicture[] };
+type Writers = { readonly nameOf: NameOf; readonly sides: readonly SeatSide[] };
 
 const tints = { ice: "bg-(--ice-land)", sand: "bg-(--sand-land)" } as Readonly<Record<string, string>>;
 
-function tintOf(by: string, sides: readonly SidePicture[]): string {
+function tintOf(by: string, sides: readonly SeatSide[]): string {
   const side = sides.find(({ cities }) => cities.some((city) => city === by));
   return (side && tints[toneOfSide(sides, side)]) ?? "bg-sunken";
 }

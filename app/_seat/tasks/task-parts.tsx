@@ -2,7 +2,8 @@ import { type ReactNode, useEffect, useRef, useState } from "react";
 import type { Json } from "@/lib/kernel/json";
 import { places } from "@/lib/lesson/deeds";
 import { votersOf } from "@/lib/protocol/deciders";
-import type { ActTask, SidePicture } from "@/lib/protocol/lab/lesson";
+import type { ActTask } from "@/lib/protocol/lab/lesson";
+import type { SeatSide } from "@/lib/protocol/lab/seat-picture";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { countWord } from "../../_screen/words";
 import { type NameOf, valueWords } from "../../_site/names";
@@ -52,7 +53,7 @@ export function taskParts(
   task: ActTask,
   { value, isFresh, inOrder }: TaskValue,
   /** How the network is cut, or was last. */
-  sides: readonly SidePicture[],
+  sides: readonly SeatSide[],
   nameOf: NameOf,
 ): TaskParts {
   switch (task.do) {

@@ -21,7 +21,7 @@ export const linkPictureSchema = z.object({
 export type LinkPicture = z.infer<typeof linkPictureSchema>;
 
 /** One site as console and screen draw it. `status: "empty"` is a city nobody holds yet. */
-const sitePictureSchema = z.object({
+export const sitePictureSchema = z.object({
   id: siteIdSchema,
   city: z.string(),
   lat: z.number(),
@@ -75,7 +75,7 @@ const conflictPictureSchema = z.object({
 });
 export type ConflictPicture = z.infer<typeof conflictPictureSchema>;
 
-const podPictureSchema = z.object({
+export const podPictureSchema = z.object({
   id: podIdSchema,
   preset: z.nullable(z.string()),
   view: viewSchema,

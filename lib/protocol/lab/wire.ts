@@ -8,7 +8,7 @@ import { labCodeSchema, type PodId, podIdSchema, type SiteId, seatIdSchema, site
 import { limits } from "../limits";
 import { type Operation, type Outcome, operationSchema } from "../operation";
 import { type SessionToken, sessionTokenSchema } from "../session-token";
-import { type TraceEvent, traceEventSchema } from "../trace";
+import type { TraceEvent } from "../trace";
 import type { Tried } from "./lesson";
 import { type LabPicture, linkPictureSchema } from "./picture";
 import { type Placed, placeSchema, type SeatWord } from "./seat";
@@ -116,7 +116,7 @@ export const signalToSchema = z.object({ to: siteIdSchema, toIncarnation: z.int(
 export type SignalTo = z.infer<typeof signalToSchema>;
 export type SignalFrom = { readonly from: SiteId; readonly fromIncarnation: number; readonly signal: Signal };
 
-/** A seat's own account of itself, once a second, for the pictures. */
+/** A seat's own account of itself, at most once a second, for the pictures. */
 export const seatReportSchema = z.object({
   links: z.array(z.omit(linkPictureSchema, { from: true })).check(z.maxLength(limits.linksPerTab)),
   lagOps: z.nullable(z.int()),
@@ -166,7 +166,7 @@ export type LabServerEvents = {
   /** The server's version. A page of another version may not understand the other messages. */
   version: (version: string) => void;
   /**
-   * The changes since the page's last picture, at most five times a second; a seat gets its own pod only. Pages of
+   * The changes since the page's last picture, at most five times a second; a seat's is a `SeatPicture`. Pages of
    * the first release get whole pictures.
    */
   picture: (changes: Changes | LabPicture) => void;
@@ -257,5 +257,3 @@ export type RelayedFrame = {
 
 /** Relay, both ways: frames between the seats of one pod; the server applies cuts and limits. */
 export type RelayWireEvents = { frames: (frames: readonly RelayedFrame[]) => void };
-
-export const traceBatchSchema = z.array(traceEventSchema).check(z.maxLength(500));

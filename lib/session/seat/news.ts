@@ -1,5 +1,5 @@
-import type { LabPicture } from "../../protocol/lab/picture";
 import type { SeatWord } from "../../protocol/lab/seat";
+import type { SeatPicture } from "../../protocol/lab/seat-picture";
 import type { TraceEvent, TraceKind } from "../../protocol/trace";
 import type { ConnectionEvents } from "../server/connection";
 import type { SiteSeat } from "../view-model";
@@ -13,7 +13,7 @@ export type SeatNews = {
   readonly story: () => SiteSeat["story"];
   /** The seat is somewhere else now: what happened before is no part of that. */
   readonly forgetStory: () => void;
-  readonly picture: () => LabPicture | null;
+  readonly picture: () => SeatPicture | null;
   /** What the server last said to this seat alone. */
   readonly word: () => SeatWord;
   readonly isFrozen: () => boolean;
@@ -30,7 +30,7 @@ const noticesKept = 10;
 export function createSeatNews(onChange: () => void): SeatNews {
   let story = createStory();
   const dropped: Record<string, number> = {};
-  let picture: LabPicture | null = null;
+  let picture: SeatPicture | null = null;
   let server: SiteSeat["server"] = "connecting";
   let awaySince: number | null = null;
   let notices: readonly string[] = [];

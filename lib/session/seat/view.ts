@@ -3,8 +3,8 @@ import { haveSameNames, isInside } from "../../kernel/changes";
 import { taskAt } from "../../lesson/deeds";
 import { errorCodes } from "../../protocol/error-code";
 import type { SiteId } from "../../protocol/ids";
-import type { LabPicture, PodPicture } from "../../protocol/lab/picture";
 import type { SeatWord } from "../../protocol/lab/seat";
+import type { SeatPicture, SeatPod } from "../../protocol/lab/seat-picture";
 import type { ClaimReply } from "../../protocol/lab/wire";
 import type { CustomerSeat, RunningSeat, SeatAct, SeatView, SharedPageView, SiteSeat } from "../view-model";
 import type { SeatInPlace } from "./in-place";
@@ -68,7 +68,7 @@ function factsOf({ claim, freshSeat, news, here }: SeatViewParts): Facts {
   };
 }
 
-function cityIn(picture: LabPicture | null, { site }: ClaimReply) {
+function cityIn(picture: SeatPicture | null, { site }: ClaimReply) {
   return picture?.cities.find((city) => city.site === site);
 }
 
@@ -97,8 +97,8 @@ export function whyNoWrite(
 /** What the act under way asks of the seat of a city; null while there is none. */
 function actOf(
   city: SiteId,
-  picture: LabPicture | null,
-  pod: PodPicture | null,
+  picture: SeatPicture | null,
+  pod: SeatPod | null,
   { answer, tried }: SeatWord,
 ): SeatAct | null {
   const act = picture?.lesson?.act ?? null;
@@ -114,7 +114,7 @@ function actOf(
 /** How the members of a view are compared, by name and at any depth; all others member by member. */
 const compared: ReadonlyMap<string, "never" | "by identity"> = new Map([
   // Gauges, which move with every heartbeat.
-  ...["clock", "nowMs", "rttMs", "silentMs", "leaseUntilMono"].map((name) => [name, "never"] as const),
+  ...["clock", "rttMs", "silentMs", "leaseUntilMono"].map((name) => [name, "never"] as const),
   // Worked out when they are read. They change with `seen`.
   ...["merges", "receipts", "versions"].map((name) => [name, "never"] as const),
   // Large, and replaced whenever they change.

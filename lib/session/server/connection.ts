@@ -9,8 +9,8 @@ import {
 import { type FaultState, faultStateSchema } from "../../protocol/fault-state";
 import { type PodId, podIdSchema, siteIdSchema } from "../../protocol/ids";
 import type { Tried } from "../../protocol/lab/lesson";
-import { type LabPicture, labPictureSchema } from "../../protocol/lab/picture";
 import { type Placed, placedSchema, type SeatWord, seatWordSchema } from "../../protocol/lab/seat";
+import { type SeatPicture, seatPictureSchema } from "../../protocol/lab/seat-picture";
 import {
   type ApiError,
   type CoordinationClientEvents,
@@ -31,7 +31,8 @@ import {
 } from "../../protocol/lab/wire";
 import { limits } from "../../protocol/limits";
 import { type Outcome, outcomeSchema } from "../../protocol/operation";
-import { type TraceEvent, traceEventSchema } from "../../protocol/trace";
+import type { TraceEvent } from "../../protocol/trace";
+import { faultEventSchema } from "../../protocol/trace-stamp";
 import { isPassing } from "../disk/claim";
 import { checked, openManager, openPlane, refusalOf } from "./plane";
 
@@ -44,7 +45,7 @@ const peersSchema = z.array(peerSchema).check(z.maxLength(limits.sitesPerPod));
 const signalFromSchema = z.object({ from: siteIdSchema, fromIncarnation: z.int(), signal: signalSchema });
 const timelineSchema = z.object({
   pod: podIdSchema,
-  events: z.array(traceEventSchema).check(z.maxLength(500)),
+  events: z.array(faultEventSchema).check(z.maxLength(500)),
 });
 const overSchema = z.enum(["kicked", "superseded", "lab-ended"]);
 const edgeSchema = z.object({ opId: z.string(), session: z.string(), op: z.unknown(), token: z.unknown() });
@@ -57,7 +58,7 @@ export type ConnectionEvents = {
   readonly onVersion: (version: unknown) => void;
   /** The server refuses this seat for good; it will not be asked again. */
   readonly onRefused: (error: ApiError) => void;
-  readonly onPicture: (picture: LabPicture) => void;
+  readonly onPicture: (picture: SeatPicture) => void;
   readonly onTimeline: (events: readonly TraceEvent[]) => void;
   readonly onPeers: (peers: Peers) => void;
   readonly onFaults: (faults: FaultState, confirm: () => void) => void;
@@ -128,7 +129,7 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
   });
   const follow = createFollower();
   control.on("picture", (changes: unknown) =>
-    checked(labPictureSchema, follow(changes), bad("PICTURE"), events.onPicture),
+    checked(seatPictureSchema, follow(changes), bad("PICTURE"), events.onPicture),
   );
   control.on("timeline", (value: unknown) =>
     checked(timelineSchema, value, bad("TIMELINE"), ({ events: told }) => events.onTimeline(told)),

@@ -1,6 +1,5 @@
 import type { Page } from "playwright";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
-import type { SiteSeat } from "../../../lib/session/view-model";
 import { createSeatRig, put, type Rig, ready, stateOf, viewOf } from "./seat-rig";
 
 let rig: Rig;
@@ -290,17 +289,16 @@ test("a disk that a student throws away counts for nothing: nobody waits for wha
   await expect.poll(async () => (await stateOf(second)).keys.x).toBe("A");
 });
 
-/** How often the page is told to draw while its pod's clock goes on by two seconds. */
+/** How often the page is told to draw in two seconds. */
 function drawsInTwoSeconds(page: Page): Promise<number> {
   return page.evaluate(() => {
     const { store } = window.seat;
-    const nowMs = () => (store.get() as SiteSeat).podPicture?.nowMs ?? 0;
-    const untilMs = nowMs() + 2_000;
+    const untilMs = performance.now() + 2_000;
     let draws = 0;
     return new Promise<number>((resolve) => {
       const stop = store.subscribe(() => {
         draws += 1;
-        if (nowMs() < untilMs) return;
+        if (performance.now() < untilMs) return;
         stop();
         resolve(draws);
       });

@@ -1,0 +1,69 @@
+import * as z from "zod/mini";
+import { lessonPictureSchema, sidePictureSchema } from "./lesson";
+import {
+  type LabPicture,
+  labPictureSchema,
+  outageSchema,
+  type PodPicture,
+  podFiguresSchema,
+  podPictureSchema,
+  sitePictureSchema,
+} from "./picture";
+
+const sideSchema = z.omit(sidePictureSchema, { saved: true });
+export type SeatSide = z.infer<typeof sideSchema>;
+
+const podSchema = z.extend(
+  z.pick(podPictureSchema, { id: true, preset: true, view: true, waitingFor: true }),
+  {
+    sites: z.array(z.omit(sitePictureSchema, { position: true, lagOps: true })),
+    outage: z.nullable(z.pick(outageSchema, { firstOkMs: true })),
+    figures: z.pick(podFiguresSchema, { lostWrites: true }),
+    sides: z.array(sideSchema),
+  },
+);
+export type SeatPod = z.infer<typeof podSchema>;
+
+const actSchema = z.pick(lessonPictureSchema.shape.act.def.innerType, {
+  id: true,
+  step: true,
+  task: true,
+  question: true,
+  isForming: true,
+});
+
+/**
+ * What a seat is sent of its lab's picture. Nothing in it moves with the clock or with every saved write: each change is
+ * a message to every phone of the class, and each of them draws its page again.
+ */
+export const seatPictureSchema = z.extend(z.omit(labPictureSchema, { teacher: true }), {
+  lesson: z.nullable(z.extend(lessonPictureSchema, { act: z.nullable(actSchema) })),
+  pods: z.array(podSchema),
+});
+export type SeatPicture = z.infer<typeof seatPictureSchema>;
+
+/** What the schema makes of a whole picture, written out: the server does it twice a second for every class. */
+export function seatPictureOf({ teacher, lesson, pods, ...lab }: LabPicture): SeatPicture {
+  return {
+    ...lab,
+    lesson: lesson && { ...lesson, act: lesson.act && actOf(lesson.act) },
+    pods: pods.map(podOf),
+  };
+}
+
+function actOf({ id, step, task, question, isForming }: z.infer<typeof actSchema>) {
+  return { id, step, task, question, isForming };
+}
+
+function podOf({ id, preset, view, waitingFor, sites, outage, figures, sides }: PodPicture): SeatPod {
+  return {
+    id,
+    preset,
+    view,
+    waitingFor,
+    sites: sites.map(({ position, lagOps, ...site }) => site),
+    outage: outage && { firstOkMs: outage.firstOkMs },
+    figures: { lostWrites: figures.lostWrites },
+    sides: sides.map(({ saved, ...side }) => side),
+  };
+}
