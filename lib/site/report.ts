@@ -13,16 +13,37 @@ type Told = {
   readonly cannotWrite: string | null;
 };
 
-/** A seat's own account of itself for console and screen. */
-export function reportOf({ engine, links, rates, cannotWrite }: Told): SeatReport {
+export const reportEveryMs = 1_000;
+/** A report that says nothing new is sent only every so many times, in case that the server has dropped one. */
+const repeatEvery = 10;
+
+/**
+ * Sends a seat's own account of itself, for console and screen, where it has changed. `to` names the connection and the
+ * pod: with either the server forgets what it was told.
+ */
+export function createReporter(send: (report: SeatReport) => void): (to: string, told: Told) => void {
+  let last = "";
+  let times = 0;
+  return (to, told) => {
+    const report = reportOf(told);
+    const text = to + JSON.stringify(report);
+    times = text === last ? times + 1 : 0;
+    last = text;
+    if (times % repeatEvery === 0) send(report);
+  };
+}
+
+function reportOf({ engine, links, rates, cannotWrite }: Told): SeatReport {
+  const isLarge = links.length >= limits.sitesWithAllLinksTold;
   return {
-    links: worthTelling(links).map(({ to, status, via, rttMs, relayReason }) => ({
+    links: (isLarge ? worthTelling(links) : links).map(({ to, status, via, rttMs, relayReason }) => ({
       to,
       status,
       via,
-      rttMs,
+      // No page draws the traffic of a large pod link by link.
+      rttMs: isLarge ? null : rttMs,
       relayReason: relayReason?.slice(0, 200) ?? null,
-      rate: { ...rates.get(to) },
+      rate: isLarge ? {} : { ...rates.get(to) },
     })),
     lagOps: engine.lagOps,
     cannotWrite: cannotWrite?.slice(0, 300) ?? null,
@@ -34,7 +55,6 @@ const worstFirst = ["relay", "turn", "direct", "memory"] as const;
 
 /** In a large pod a site reports only its links that are not up, and of the others the one with the worst path. */
 function worthTelling(links: readonly LinkInfo[]): readonly LinkInfo[] {
-  if (links.length < limits.sitesWithAllLinksTold) return links;
   const up = links.filter(({ status }) => status === "up");
   const [worst] = worstFirst.flatMap((path) => up.filter(({ via }) => via === path));
   return links.filter((link) => link.status !== "up" || link === worst);

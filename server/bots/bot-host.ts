@@ -20,7 +20,7 @@ import { createMemoryDisk } from "../../lib/runtime/disk";
 import { createRecorder, type Recorder } from "../../lib/runtime/recorder";
 import { inspectionOf } from "../../lib/runtime/site-inspection";
 import { createLinkedSite, type LinkedSite } from "../../lib/site/linked-site";
-import { reportOf } from "../../lib/site/report";
+import { createReporter, reportEveryMs } from "../../lib/site/report";
 import { createSiteProcess } from "../../lib/site/site-process";
 import { type BotTime, createBotClock } from "./bot-clock";
 
@@ -58,7 +58,6 @@ type BotHostOptions = {
 type BotSite = Omit<LinkedSite, "start"> & { readonly start: () => void };
 
 const deadlineMs = 5_000;
-const reportEveryMs = 1_000;
 const answerMs = 3_000;
 
 export function createBotHost(options: BotHostOptions): BotHost {
@@ -68,6 +67,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
   let recorder: Recorder | null = null;
   let faults: FaultState | null = null;
   let peers: readonly Peer[] = [];
+  const tell = createReporter((told) => control.emit("report", told));
   const stopReports = every(time, reportEveryMs, report);
   const process = createSiteProcess<BotSite>({
     async prepare(incarnation, isOvertaken) {
@@ -139,13 +139,10 @@ export function createBotHost(options: BotHostOptions): BotHost {
     const site = process.running();
     if (site === null || !control.connected) return;
     const engine = site.snapshot();
-    control.emit(
-      "report",
-      reportOf({
-        ...{ engine, cannotWrite: engine.cannotWrite },
-        ...{ links: site.links().map((link) => ({ ...link, relayReason: null })), rates: new Map() },
-      }),
-    );
+    tell(`${control.id} ${pod}`, {
+      ...{ engine, cannotWrite: engine.cannotWrite },
+      ...{ links: site.links().map((link) => ({ ...link, relayReason: null })), rates: new Map() },
+    });
   }
 
   const onMessage = (message: CoordinatorToSite) => process.running()?.runtime.coordination(message);

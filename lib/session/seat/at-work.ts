@@ -3,7 +3,7 @@ import { every } from "../../net/timing";
 import type { Place } from "../../protocol/lab/seat";
 import type { ApiError, ClaimReply } from "../../protocol/lab/wire";
 import { unserved } from "../../protocol/operation";
-import { reportOf } from "../../site/report";
+import { createReporter, reportEveryMs } from "../../site/report";
 import type { ConnectionEvents, OverReason } from "../server/connection";
 import { createSeatConnection, type SeatConnection } from "../server/seat-connection";
 import { followUpgrade } from "../server/upgrade";
@@ -29,7 +29,6 @@ type SeatAtWorkEvents = {
   readonly onRefused: (error: ApiError) => void;
 };
 
-const reportEveryMs = 1_000;
 /** After an upgrade each site of a pod has so long for its page to load before the next one's turn. */
 const reloadTurnMs = 2_000;
 
@@ -147,6 +146,7 @@ function createSeatFace(options: {
   const host = () => options.here().site?.process()?.running() ?? null;
   /** A seat that goes from one act to the next shows where it was until its new site has started. */
   let last: RunningSeat | null = null;
+  const report = createReporter(connection.report);
 
   return {
     view() {
@@ -159,12 +159,10 @@ function createSeatFace(options: {
       // and would be slow to answer them.
       if (running === null || options.here().site?.isCalm() !== true) return;
       const engine = running.snapshot();
-      connection.report(
-        reportOf({
-          ...{ engine, links: running.links(), rates: running.takeRates() },
-          cannotWrite: whyNoWrite(news, running, engine),
-        }),
-      );
+      report(JSON.stringify([connection.line(), options.here().place]), {
+        ...{ engine, links: running.links(), rates: running.takeRates() },
+        cannotWrite: whyNoWrite(news, running, engine),
+      });
       options.onChange();
     },
     editable: () => (stateOf(host()) === "running" && !news.isFrozen() ? host()?.page : undefined),

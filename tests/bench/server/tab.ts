@@ -4,11 +4,11 @@ import { createBundler, RelayDecoder, RelayEncoder } from "../../../lib/net/rela
 import { relayedBeats } from "../../../lib/net/site-link";
 import type { CoordinatorToSite, Heartbeat } from "../../../lib/protocol/coordination/message";
 import type { SiteId } from "../../../lib/protocol/ids";
-import { planes, type RelayedFrame, type SeatReport } from "../../../lib/protocol/lab/wire";
+import { planes, type RelayedFrame } from "../../../lib/protocol/lab/wire";
 import type { Outcome } from "../../../lib/protocol/operation";
 import { origin as beginning } from "../../../lib/protocol/position";
 import type { View } from "../../../lib/protocol/view";
-import { reportOf } from "../../../lib/site/report";
+import { createReporter, reportEveryMs } from "../../../lib/site/report";
 import { whyRelayed } from "../../../server/pod/pod";
 import { type Copying, createCopying, letterBytes, writeEveryMs } from "./copying";
 import { openPlainSocket } from "./plain-socket";
@@ -36,7 +36,6 @@ export function emptyTally(): Tally {
 }
 
 const encoder = new RelayEncoder();
-const reportEveryMs = 1_000;
 /** What keeps a link company. */
 const probe = new Uint8Array(29);
 
@@ -170,12 +169,13 @@ export async function openTab(
     speakTo(view.primary, receipt);
   }
 
-  const report = `42${control},${JSON.stringify(["report", reportFrom(site, pod)])}`;
+  const report = createReporter((told) => send(`42${control},${JSON.stringify(["report", told])}`));
+  const allWell = reportFrom(site, pod);
   const stops = [
     inOwnTime(keepCompany, 1_000),
     inOwnTime(replicate, writeEveryMs),
     stopBeating,
-    inOwnTime(() => send(report), reportEveryMs),
+    inOwnTime(() => report(origin, allWell), reportEveryMs),
     () => copying?.close(),
   ];
   setTimeout(() => ship([], []), Math.random() * reportEveryMs);
@@ -209,7 +209,7 @@ function whyFar(site: string, other: string, pod: readonly string[]): string | n
 }
 
 /** What a page says of itself where all is well. */
-function reportFrom(site: string, pod: readonly string[]): SeatReport {
+function reportFrom(site: string, pod: readonly string[]) {
   const links = pod
     .filter((other) => other !== site)
     .map((to): LinkInfo => {
@@ -223,5 +223,5 @@ function reportFrom(site: string, pod: readonly string[]): SeatReport {
       };
     });
   const engine = { lagOps: 0, discarded: [], diverged: null };
-  return reportOf({ engine, links, rates: new Map(), cannotWrite: null });
+  return { engine, links, rates: new Map(), cannotWrite: null };
 }

@@ -1,0 +1,53 @@
+import { expect, test } from "vitest";
+import type { LinkInfo } from "../../../lib/net/link";
+import type { SiteId } from "../../../lib/protocol/ids";
+import type { SeatReport } from "../../../lib/protocol/lab/wire";
+import { createReporter } from "../../../lib/site/report";
+
+/** A site among so many others, whose links are a little slower each second. */
+function createRig(others: number) {
+  const sent: SeatReport[] = [];
+  const report = createReporter((told) => sent.push(told));
+  let rttMs = 0;
+  function second(to = "first", cannotWrite: string | null = null): void {
+    rttMs += 1;
+    const links = Array.from(
+      { length: others },
+      (_, n): LinkInfo => ({
+        to: `city-${n}` as SiteId,
+        status: "up",
+        via: "direct",
+        rttMs,
+        relayReason: null,
+      }),
+    );
+    report(to, {
+      engine: { lagOps: 0, discarded: [], diverged: null },
+      links,
+      rates: new Map(),
+      cannotWrite,
+    });
+  }
+  return { sent, second };
+}
+
+test("in a class of forty where all is well a seat reports every tenth second", () => {
+  const { sent, second } = createRig(39);
+  for (let n = 0; n < 21; n += 1) second();
+  expect(sent).toHaveLength(3);
+});
+
+test("a change is reported at once, and so is everything to a server that has not heard it", () => {
+  const { sent, second } = createRig(39);
+  second();
+  second("first", "No leader.");
+  second("second", "No leader.");
+  expect(sent.map(({ cannotWrite }) => cannotWrite)).toEqual([null, "No leader.", "No leader."]);
+});
+
+test("a pod whose links are drawn reports how they do every second", () => {
+  const { sent, second } = createRig(11);
+  second();
+  second();
+  expect(sent.map(({ links }) => links[10]?.rttMs)).toEqual([1, 2]);
+});
