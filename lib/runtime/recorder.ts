@@ -46,6 +46,7 @@ export function createRecorder(options: RecorderOptions): Recorder {
   let e = options.firstE - 1;
   /** The vector clock (`protocol/clock-row.ts`). */
   const row = [...new Array<number>(index).fill(0), e];
+  let rowText: string | null = null;
   let hlc = zeroHlc;
   let unrecorded = 0;
   const allowLinkEvent = createRate(timing);
@@ -87,7 +88,8 @@ export function createRecorder(options: RecorderOptions): Recorder {
       hlc: [hlc.l, hlc.c],
       ...body,
     };
-    shipping.add(event, String(row));
+    rowText ??= String(row);
+    shipping.add(event, rowText);
     options.onEvent(event);
     if (isCompletion(event) && event.id.startsWith(`${site}.`)) shipping.hurry();
   }
@@ -108,6 +110,7 @@ export function createRecorder(options: RecorderOptions): Recorder {
     stamp.row?.forEach((count, other) => {
       if (other !== index) row[other] = Math.max(row[other] ?? 0, count);
     });
+    rowText = null;
     hlc = receiveHlc(hlc, stamp.hlc, time().wallMs);
   }
 

@@ -1,5 +1,6 @@
 import { jsonBytes } from "../kernel/json";
 import { every, type Timing } from "../net/timing";
+import { withDittos } from "../protocol/clock-row";
 import { limits } from "../protocol/limits";
 import type { TraceEvent } from "../protocol/trace";
 
@@ -103,7 +104,7 @@ export function createShipping({ timing, ship: send, line }: ShippingOptions): S
     wasFull = start + batch.length < backlog.length;
     send(
       batch.map(({ event }) => event),
-      batch.map(({ row }) => row),
+      withDittos(batch.map(({ row }) => row)),
     );
   }
 

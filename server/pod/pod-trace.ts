@@ -1,15 +1,9 @@
+import { type RowText, withoutDittos } from "../../lib/protocol/clock-row";
 import type { LabCode, Outsider, PodId, SiteId } from "../../lib/protocol/ids";
 import { limits } from "../../lib/protocol/limits";
 import type { Counted, TraceBody, TraceEvent } from "../../lib/protocol/trace";
 import type { ServerClock } from "../clock";
-import {
-  chunkOf,
-  countEvents,
-  type LabStore,
-  type RowOf,
-  type TraceChunk,
-  type TraceSummary,
-} from "../store/lab-store";
+import { chunkOf, countEvents, type LabStore, type TraceChunk, type TraceSummary } from "../store/lab-store";
 import { createTestimony, type TestimonyOptions } from "./testimony";
 
 /** The evidence of one pod: what its seats report of themselves, and what the server saw. */
@@ -87,9 +81,9 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
   // After a start all pods begin at once: each writes at a moment of its own, or together they hold up every heartbeat.
   let flushing = setTimeout(flushAgain, flushEveryMs * Math.random());
 
-  function add(events: readonly TraceEvent[], rowOf?: RowOf): void {
+  function add(events: readonly TraceEvent[], rows?: readonly RowText[]): void {
     if (events.length === 0) return;
-    const chunk = chunkOf(events, rowOf);
+    const chunk = chunkOf(events, rows);
     lastE.set(chunk.site, chunk.lastE);
     waiting.push(chunk);
     eventsWaiting += chunk.events;
@@ -170,7 +164,12 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
       if (eventsWaiting < waitingMost && follows(site, events, last)) {
         heard.add(site);
         const firstE = events[0]?.e ?? 0;
-        add(testimony.hear(site, firstOfEach(events, last)), (e) => rows[e - firstE]);
+        const believed = testimony.hear(site, firstOfEach(events, last));
+        const whole = withoutDittos(rows);
+        add(
+          believed,
+          believed.map(({ e }) => whole[e - firstE]),
+        );
       }
       // An empty batch asks for the last number received, stored or not: the seat's next event gets the one after it.
       if (events.length === 0) return Promise.resolve(last);

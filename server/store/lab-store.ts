@@ -1,6 +1,6 @@
 import { promisify } from "node:util";
 import { deflateRaw, inflateRaw } from "node:zlib";
-import { vectorJsonOf } from "../../lib/protocol/clock-row";
+import { type RowText, vectorJsonOf, withDittos, withoutDittos } from "../../lib/protocol/clock-row";
 import type { LabCode, PodId, SiteId } from "../../lib/protocol/ids";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import type { LabEvent } from "../lab/events";
@@ -58,18 +58,23 @@ export async function* traceLines(
 ): AsyncGenerator<string> {
   let page = await store.readTrace(lab, pod, 0);
   while (page !== null) {
-    yield page.lines
-      .split("\n")
-      .map((line) => withVector(line, sites))
-      .join("\n");
+    yield withVectors(page.lines, sites);
     page = await store.readTrace(lab, pod, page.row);
   }
 }
 
+const beforeVector = /^(\{"site":"([^"]+)","e":(\d+),"vc":)\{\}/;
+
 /** JSON has no tab, and nothing stands before `vc` that anybody could have chosen. */
-function withVector(line: string, sites: readonly SiteId[]): string {
-  const [json = "", row] = line.split("\t");
-  return row === undefined ? json : json.replace('"vc":{}', `"vc":${vectorJsonOf(row, sites)}`);
+function withVectors(text: string, sites: readonly SiteId[]): string {
+  const lines = text.split("\n").map((line) => line.split("\t"));
+  const rows = withoutDittos(lines.map(([, row]) => row));
+  const named = lines.map(([json = ""], n) => {
+    const row = rows[n];
+    if (row === undefined) return json;
+    return json.replace(beforeVector, (_, head, site, e) => head + vectorJsonOf(row, sites, site, e));
+  });
+  return named.join("\n");
 }
 
 const deflate = promisify(deflateRaw);
@@ -88,14 +93,12 @@ export type TraceChunk = {
   readonly lines: string;
 };
 
-/** The vector clock of the event with this number, as the text of a row. */
-export type RowOf = (e: number) => string | undefined;
-
-/** Of events of one site, at least one, their numbers rising. */
-export function chunkOf(events: readonly TraceEvent[], rowOf?: RowOf): TraceChunk {
+/** Of events of one site, at least one, their numbers rising; `rows` are their vector clocks. */
+export function chunkOf(events: readonly TraceEvent[], rows: readonly RowText[] = []): TraceChunk {
   const { site, e: lastE } = events.at(-1) as TraceEvent;
-  const lineOf = (event: TraceEvent) => {
-    const row = rowOf?.(event.e);
+  const kept = withDittos(rows);
+  const lineOf = (event: TraceEvent, n: number) => {
+    const row = kept[n];
     return row === undefined ? JSON.stringify(event) : `${JSON.stringify(event)}\t${row}`;
   };
   // `join` makes one flat string. Adding up would leave a tree of small ones in memory.

@@ -261,18 +261,20 @@ test("vector clocks travel as rows and come back with their names: what was rece
   await server.close();
 });
 
-test("each event keeps its own row where others of its batch are known already, and no text is taken for a clock", async () => {
+test("each event keeps its row, a ditto too, where others of its batch are known already, and no text is taken for a clock", async () => {
   const server = await startServer();
   const lab = await createLab(server);
   const seat = await join(server, lab.code);
   const text = '"vc":{}\t9,9,9';
-  const told = [1, 2].map((e) => ({ ...note("mumbai", e), vc: {}, text }));
-  await seat.control.emitWithAck("trace", "pod-1", told.slice(0, 1), ["1"]);
-  await seat.control.emitWithAck("trace", "pod-1", told, ["1", "2,0,5,77"]);
+  const told = [1, 2, 3, 4].map((e) => ({ ...note("mumbai", e), vc: {}, text }));
+  await seat.control.emitWithAck("trace", "pod-1", told.slice(0, 1), ["1,3"]);
+  await seat.control.emitWithAck("trace", "pod-1", told, ["1,3", "", "3,3,5,77", ""]);
   const { lines } = await fetchTrace(server, lab);
   expect(lines.filter(({ site }) => site === "mumbai")).toEqual([
-    { ...told[0], vc: { mumbai: 1 } },
-    { ...told[1], vc: { mumbai: 2, virginia: 5 } },
+    { ...told[0], vc: { mumbai: 1, frankfurt: 3 } },
+    { ...told[1], vc: { mumbai: 2, frankfurt: 3 } },
+    { ...told[2], vc: { mumbai: 3, frankfurt: 3, virginia: 5 } },
+    { ...told[3], vc: { mumbai: 4, frankfurt: 3, virginia: 5 } },
   ]);
   seat.close();
   await server.close();
