@@ -77,11 +77,12 @@ function courseBetween(
   );
   const step = (riseCost * (ys[1] ?? 0) - riseCost * (ys[0] ?? 0)) / unit;
   const ways: number[][] = [];
-  let costs = ys.map((y) => stay(y, xs[0] ?? 0, bodies, box, unit, previous));
+  let costs = ys.map(costInColumn(xs[0] ?? 0, bodies, box, unit, previous));
   for (const x of xs.slice(1)) {
     const { from, least } = cheapestRows(costs, step);
     ways.push(from);
-    costs = ys.map((y, j) => (least[j] ?? 0) + stay(y, x, bodies, box, unit, previous));
+    const costAt = costInColumn(x, bodies, box, unit, previous);
+    costs = ys.map((y, j) => (least[j] ?? 0) + costAt(y));
   }
   const cost = Math.min(...costs);
   let row = costs.indexOf(cost);
@@ -120,31 +121,33 @@ function cheapestRows(
   return { from, least };
 }
 
-/** What it costs to pass here: much inside or beyond a body, a little near one, where its name would stand. */
-function stay(
-  y: number,
+/** What it costs to pass at each height: much inside or beyond a body, a little near one, where its name would stand. */
+function costInColumn(
   x: number,
   bodies: readonly Split[],
   box: Box,
   unit: number,
   previous?: Crack,
-): number {
+): (y: number) => number {
   const edge = box.height * 0.1;
-  let cost = y < edge || y > box.height - edge ? 0.6 : 0;
-  for (const body of bodies) {
-    const { near = 2.6, beside = 0.7 } = body;
-    if (x < body.left - unit * beside || x > body.right + unit * beside) continue;
-    const clear = (body.isAbove ? y - body.bottom : body.top - y) / unit;
-    const isBeside = x < body.left || x > body.right;
-    // Deeper is worse, so that between two bodies that leave no room the line runs in the middle.
-    if (clear < 0.25) cost += (body.isFirm ? 1e6 : isBeside ? 12 : 40) * (1 + (0.25 - clear) ** 2);
-    else if (clear < near) cost += 0.5 * (near - clear) ** 2;
-  }
-  if (previous !== undefined) {
-    const clear = (y - heightAt(previous, x)) / unit;
-    if (clear < 2.5) cost += 40 * (1 + 2.5 - clear);
-  }
-  return cost;
+  const ceiling = previous === undefined ? Number.NEGATIVE_INFINITY : heightAt(previous, x);
+  const inTheWay = bodies
+    .filter(({ left, right, beside = 0.7 }) => x >= left - unit * beside && x <= right + unit * beside)
+    .map(({ left, right, top, bottom, isAbove, isFirm, near = 2.6 }) => {
+      const isBeside = x < left || x > right;
+      return { top, bottom, isAbove, near, weight: isFirm ? 1e6 : isBeside ? 12 : 40 };
+    });
+  return (y) => {
+    let cost = y < edge || y > box.height - edge ? 0.6 : 0;
+    for (const { top, bottom, isAbove, near, weight } of inTheWay) {
+      const clear = (isAbove ? y - bottom : top - y) / unit;
+      // Deeper is worse, so that between two bodies that leave no room the line runs in the middle.
+      if (clear < 0.25) cost += weight * (1 + (0.25 - clear) ** 2);
+      else if (clear < near) cost += 0.5 * (near - clear) ** 2;
+    }
+    const clear = (y - ceiling) / unit;
+    return clear < 2.5 ? cost + 40 * (1 + 2.5 - clear) : cost;
+  };
 }
 
 /** The height of a line at `x`. */

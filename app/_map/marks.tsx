@@ -1,6 +1,6 @@
 import { SiteMark } from "../_site/site-mark";
 import type { Layout } from "./layout";
-import type { PlacedName } from "./names";
+import { nearestIn, type PlacedName } from "./names";
 import { type MapCity, type MapLink, markReach } from "./parts";
 import { bendOf, type CitySpot } from "./place";
 
@@ -55,8 +55,7 @@ export function CityMark({
 /** A thin line from a mark to a name that had to stand apart. */
 export function NameLine({ name, spot }: { readonly name: PlacedName; readonly spot: CitySpot }) {
   if (!name.isFar) return null;
-  const { left, right, top, bottom } = name.box;
-  const end = { x: Math.min(Math.max(spot.x, left), right), y: Math.min(Math.max(spot.y, top), bottom) };
+  const end = nearestIn(name.box, spot);
   return (
     <path
       d={`M${round(spot.x)} ${round(spot.y)}L${round(end.x)} ${round(end.y)}`}

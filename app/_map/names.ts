@@ -1,4 +1,4 @@
-import type { CitySpot, Frame, Point } from "./place";
+import type { Box, CitySpot, Frame, Point } from "./place";
 
 /** A name to be put beside its city's mark; `size` is the height of its letters. */
 export type Name = { readonly id: string; readonly text: string; readonly size: number };
@@ -13,9 +13,17 @@ type Ground = {
 };
 
 const lineHeight = 1.16;
-/** How far a name is written from its mark, in letter heights; beyond the `near` ones a thin line leads to it. */
-const rings = [0.28, 0.7, 1.4, 2.2, 3.2, 4.4, 6, 8, 11, 15, 20];
-const near = 2;
+/** How far a name is written from its mark, in letter heights. Beyond the first reach a thin line leads to it. */
+const reaches = [
+  [0.28, 0.7],
+  [1.4, 2.2, 3.2],
+  [4.4, 6],
+  [8, 11],
+  [15, 20],
+];
+/** What it costs that a name needs such a line, in letter heights of its length. */
+const lineCost = 3;
+const rounds = 12;
 /** Directions from the mark: beside it first, then below and above, then aslant. */
 const ways: readonly Point[] = [
   { x: 1, y: 0 },
@@ -64,58 +72,106 @@ export function placeNames(
   return [];
 }
 
-/** Who has room beside its mark stands there; only then the others look for a place farther away. */
+type Place = { readonly name: PlacedName; readonly cost: number };
+/** A name that looks for a place: those open to it within one of the `reaches`, the best first. */
+type Seeker = (reach: number) => readonly Place[];
+
+/**
+ * Squeaky wheel optimisation: the names choose one after the other, and whoever ends up far from its mark chooses
+ * earlier in the next round. The best round stands.
+ */
 function tryToPlace(
   names: readonly Name[],
   spots: readonly CitySpot[],
   frame: Frame,
-  { allows = () => true, lines = [] }: Ground,
+  ground: Ground,
 ): PlacedName[] | null {
-  const at = new Map(spots.map((spot) => [spot.id, spot]));
-  const crowd = new Map(spots.map((spot) => [spot.id, awayFromCrowd(spot, spots)]));
-  const thickness = ({ id }: Name) => crowd.get(id)?.thickness ?? 0;
-  const order = [...names].sort(
-    (a, b) => b.size - a.size || thickness(b) - thickness(a) || (a.id < b.id ? -1 : 1),
-  );
-  const placed = new Map<string, PlacedName>();
-  for (const reach of [rings.slice(0, near), rings.slice(near)]) {
-    for (const name of order) {
-      const [spot, away] = [at.get(name.id), crowd.get(name.id)];
-      if (spot === undefined || away === undefined || placed.has(name.id)) continue;
-      const free = (box: Frame) =>
-        isInside(box, frame) &&
-        spots.every((other) => !touchesMark(box, other)) &&
-        [...placed.values()].every((other) => !overlap(box, other.box, name.size * 0.12)) &&
-        allows(name.id, box);
-      const isFar = reach[0] !== rings[0];
-      // A long line to a name leads out of the crowd, not through it.
-      const cost = (way: Point, i: number) =>
-        isFar ? -(way.x * away.x + way.y * away.y) * name.size : i * 0.05;
-      const hides = (box: Frame) =>
-        lines.filter((line) => line.some((point) => isIn(point, box))).length * 0.8 +
-        spots.filter((other) => other !== spot && touchesMark(grown(box, name.size * 0.9), other)).length;
-      const found = reach
-        .flatMap((ring) =>
-          ways.map((way, i) => ({ ring, way, i, box: boxAt(name, spot, way, ring * name.size) })),
-        )
-        .filter(({ box }) => free(box))
-        .map(({ ring, way, i, box }) => ({ box, cost: ring + cost(way, i) + hides(box) }))
-        .reduce<{ box: Frame; cost: number } | null>(
-          (a, b) => (a !== null && a.cost <= b.cost ? a : b),
-          null,
-        );
-      const box = found?.box;
-      if (box !== undefined) placed.set(name.id, { ...name, box, isFar });
-      else if (isFar) return null;
+  const queue = names.flatMap((name) => {
+    const spot = spots.find(({ id }) => id === name.id);
+    if (spot === undefined) return [];
+    return {
+      ...name,
+      blame: 0,
+      crowd: crowdAround(spot, spots),
+      seek: seekerOf(name, spot, spots, frame, ground),
+    };
+  });
+  let best: { readonly names: PlacedName[]; readonly cost: number } | null = null;
+  for (let round = 0; round < rounds; round += 1) {
+    queue.sort((a, b) => b.size - a.size || b.blame - a.blame || b.crowd - a.crowd || (a.id < b.id ? -1 : 1));
+    const places = inTurn(queue.map(({ seek }) => seek));
+    if (places === null) break;
+    const cost = [...places.values()].reduce((sum, place) => sum + place.cost, 0);
+    if (best === null || cost < best.cost)
+      best = { names: [...places.values()].map(({ name }) => name), cost };
+    if (!best.names.some(({ isFar }) => isFar)) break;
+    for (const each of queue) {
+      const place = places.get(each.seek);
+      if (place?.name.isFar) each.blame += place.cost;
     }
   }
-  return [...placed.values()];
+  return best?.names ?? null;
+}
+
+/** Who has room beside its mark stands there; only then the others look farther. Null where one finds no place. */
+function inTurn(seekers: readonly Seeker[]): ReadonlyMap<Seeker, Place> | null {
+  const places = new Map<Seeker, Place>();
+  const taken: Frame[] = [];
+  const isFree = ({ name }: Place) => !taken.some((box) => overlap(name.box, box, name.size * 0.12));
+  for (const reach of reaches.keys()) {
+    for (const seek of seekers) {
+      const place = places.has(seek) ? undefined : seek(reach).find(isFree);
+      if (place === undefined) continue;
+      places.set(seek, place);
+      taken.push(place.name.box);
+    }
+  }
+  return places.size === seekers.length ? places : null;
+}
+
+/** What a place costs does not depend on other names, so it is worked out once, and only as far out as is asked. */
+function seekerOf(
+  name: Name,
+  spot: CitySpot,
+  spots: readonly CitySpot[],
+  frame: Frame,
+  { allows = () => true, lines = [] }: Ground,
+): Seeker {
+  const { id, text, size } = name;
+  const extent = { width: textWidth(text) * size, height: size * lineHeight };
+  const others = spots.filter((other) => other !== spot);
+  const known: (readonly Place[])[] = [];
+
+  function placesAt(ring: number, isFar: boolean): Place[] {
+    const [wide, high] = [spot.r + ring * size + extent.width, spot.r + ring * size + extent.height];
+    const within = { left: spot.x - wide, right: spot.x + wide, top: spot.y - high, bottom: spot.y + high };
+    const passing = lines
+      .map((line) => line.filter((point) => isIn(point, within)))
+      .filter(({ length }) => length > 0);
+    return ways.flatMap((way, i) => {
+      const box = boxAt(extent, spot, way, ring * size);
+      if (!isInside(box, frame) || spots.some((any) => touchesMark(box, any)) || !allows(id, box)) return [];
+      const around = grown(box, size * 0.9);
+      const hidden = passing.filter((line) => line.some((point) => isIn(point, box))).length;
+      const mistaken = others.filter((other) => touchesMark(around, other)).length;
+      const end = nearestIn(box, spot);
+      const line = isFar
+        ? lineCost * (1 + others.filter((other) => crossesMark(spot, end, other)).length)
+        : 0;
+      return { name: { id, text, size, box, isFar }, cost: ring + i * 0.05 + hidden * 0.8 + mistaken + line };
+    });
+  }
+
+  return (reach) => {
+    known[reach] ??= (reaches[reach] ?? [])
+      .flatMap((ring) => placesAt(ring, reach > 0))
+      .sort((a, b) => a.cost - b.cost);
+    return known[reach];
+  };
 }
 
 /** The box of a name that stands `gap` away from its mark in one direction. */
-function boxAt({ text, size }: Name, { x, y, r }: CitySpot, way: Point, gap: number): Frame {
-  const width = textWidth(text) * size;
-  const height = size * lineHeight;
+function boxAt({ width, height }: Box, { x, y, r }: CitySpot, way: Point, gap: number): Frame {
   const middleX = x + way.x * (Math.abs(way.x) === 1 ? r + gap + width / 2 : width / 2);
   const middleY = y + way.y * (Math.abs(way.x) === 1 ? gap + height / 2 : r + gap * 0.6 + height / 2);
   return {
@@ -126,17 +182,9 @@ function boxAt({ text, size }: Name, { x, y, r }: CitySpot, way: Point, gap: num
   };
 }
 
-/** How thick the crowd around a mark is, and which way leads out of it. */
-function awayFromCrowd(spot: CitySpot, spots: readonly CitySpot[]): Point & { readonly thickness: number } {
-  let [x, y, thickness] = [0, 0, 0];
-  for (const other of spots) {
-    if (other === spot) continue;
-    const apart = spot.r + Math.hypot(spot.x - other.x, spot.y - other.y);
-    x += (spot.x - other.x) / apart ** 2;
-    y += (spot.y - other.y) / apart ** 2;
-    thickness += 1 / apart;
-  }
-  return { x, y, thickness };
+/** How thick the crowd around a mark is. */
+function crowdAround({ x, y, r }: CitySpot, spots: readonly CitySpot[]): number {
+  return spots.reduce((sum, other) => sum + 1 / (r + Math.hypot(x - other.x, y - other.y)), -1 / r);
 }
 
 const isIn = ({ x, y }: Point, box: Frame) => x > box.left && x < box.right && y > box.top && y < box.bottom;
@@ -155,9 +203,16 @@ export const overlap = (a: Frame, b: Frame, margin = 0) =>
   a.top < b.bottom + margin &&
   b.top < a.bottom + margin;
 
-/** Whether a box covers some of a mark: its nearest point is within the radius. */
-function touchesMark(box: Frame, { x, y, r }: CitySpot): boolean {
-  const dx = x - Math.min(Math.max(x, box.left), box.right);
-  const dy = y - Math.min(Math.max(y, box.top), box.bottom);
-  return Math.hypot(dx, dy) < r;
+/** The point of a box that is nearest to another. */
+export function nearestIn({ left, right, top, bottom }: Frame, { x, y }: Point): Point {
+  return { x: Math.min(Math.max(x, left), right), y: Math.min(Math.max(y, top), bottom) };
+}
+
+const isOnMark = (point: Point, { x, y, r }: CitySpot) => (point.x - x) ** 2 + (point.y - y) ** 2 < r ** 2;
+const touchesMark = (box: Frame, spot: CitySpot) => isOnMark(nearestIn(box, spot), spot);
+
+function crossesMark(from: Point, to: Point, spot: CitySpot): boolean {
+  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const along = ((spot.x - from.x) * dx + (spot.y - from.y) * dy) / (dx ** 2 + dy ** 2);
+  return along > 0 && along < 1 && isOnMark({ x: from.x + along * dx, y: from.y + along * dy }, spot);
 }

@@ -111,7 +111,7 @@ function settled(
   frame: Frame,
   push: (spots: readonly Moving[]) => boolean,
 ): SideSpot[] {
-  const spots = given.map((spot) => ({ ...spot }));
+  const spots = given.map(({ id, x, y, r, side }) => ({ id, x, y, r, side }));
   for (let round = 0; round < 400; round += 1) {
     const isPushed = push(spots);
     // One may reach over the edge, where words stand, although it touches nobody.

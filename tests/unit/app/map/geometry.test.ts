@@ -65,6 +65,23 @@ test("a class of fourteen spread over the world keeps its names at full size on 
   expect(names.filter(({ isFar }) => isFar)).toEqual([]);
 });
 
+test("a name with one place beside its mark gets it, though its neighbour chooses first and would like it too", () => {
+  const strip = { left: 0, top: 0, right: 400, bottom: 30 };
+  const spots = [
+    { id: "a", x: 280, y: 15, r: 10 },
+    { id: "b", x: 390, y: 15, r: 10 },
+  ];
+  const names = placeNames(
+    spots.map(({ id }) => ({ id, text: "Lima", size: 20 })),
+    spots,
+    strip,
+  );
+  expect(names.map(({ size, isFar }) => [size, isFar])).toEqual([
+    [20, false],
+    [20, false],
+  ]);
+});
+
 test("a map without cities is a map of the world", () => {
   const [x, y] = projectionFor([], frame, wall)([10, 10]) ?? [];
   expect(x).toBeGreaterThan(frame.left);
