@@ -104,7 +104,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
   const isJoining = isLobby || (lesson === null && isEmpty(pod));
   return (
     <main
-      className={`min-h-dvh bg-canvas max-lg:pb-26 lg:grid lg:h-dvh ${lesson === null ? "" : "lg:grid-cols-[22rem_minmax(0,1fr)]"}`}
+      className={`board min-h-dvh bg-canvas max-lg:pb-26 lg:grid lg:h-dvh ${lesson === null ? "" : "lg:grid-cols-[22rem_minmax(0,1fr)]"}`}
     >
       {lesson !== null && (
         <aside

@@ -75,7 +75,7 @@ export function SelectField({ label, hint, options, groups = [], className, ...r
         id={id}
         aria-describedby={hint === undefined ? undefined : `${id}-hint`}
         {...rest}
-        className={cx(box, "pr-8")}
+        className={box}
       >
         <Options options={options} />
         {groups.map((group) => (

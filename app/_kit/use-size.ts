@@ -1,8 +1,15 @@
 "use client";
 import { type RefObject, useCallback, useLayoutEffect, useState, useSyncExternalStore } from "react";
 
-/** An element's size in CSS pixels, and the height of its letters. */
-type Size = { readonly width: number; readonly height: number; readonly em: number };
+/** An element's size in CSS pixels, and the height of its letters. `zoom`: how much larger than 16 pixels a rem is. */
+export type Size = {
+  readonly width: number;
+  readonly height: number;
+  readonly em: number;
+  readonly zoom: number;
+};
+
+const letterHeightOf = (element: Element) => Number.parseFloat(getComputedStyle(element).fontSize);
 
 /** Size of an element, null before it is on the page. Known before the first paint: what is drawn to it never flashes. */
 export function useSize(element: RefObject<Element | null>): Size | null {
@@ -11,9 +18,9 @@ export function useSize(element: RefObject<Element | null>): Size | null {
     const observed = element.current;
     if (observed === null) return;
     const take = ({ width, height }: Pick<DOMRectReadOnly, "width" | "height">): void => {
-      const em = Number.parseFloat(getComputedStyle(observed).fontSize);
+      const [em, zoom] = [letterHeightOf(observed), letterHeightOf(document.documentElement) / 16];
       setSize((old) =>
-        old?.width === width && old.height === height && old.em === em ? old : { width, height, em },
+        old?.width === width && old.height === height && old.em === em ? old : { width, height, em, zoom },
       );
     };
     take(observed.getBoundingClientRect());
@@ -22,6 +29,12 @@ export function useSize(element: RefObject<Element | null>): Size | null {
     return () => observer.disconnect();
   }, [element]);
   return size;
+}
+
+/** The width for the `viewBox` of a drawing that grows with the letters of its page: in sixteenths of a rem. */
+export function useDrawnWidth(element: RefObject<Element | null>): number {
+  const size = useSize(element);
+  return size === null ? 0 : size.width / size.zoom;
 }
 
 /** Pages are built as for a laptop, where each of these queries holds. */

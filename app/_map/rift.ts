@@ -234,7 +234,7 @@ const kinks: readonly (readonly [x: number, y: number])[] = [
 export function islandOf(
   place: CitySpot,
   side: MapSide,
-  { id, text, size }: Name,
+  { id, text: label, size }: Name,
   r: number,
   em: number,
 ): Island {
@@ -242,8 +242,11 @@ export function islandOf(
   const around = (radius: number) => kinks.map(([dx, dy]) => ({ x: x + dx * radius, y: y + dy * radius }));
   const hasFigure = side.figure !== undefined;
   const width = place.r * 1.5;
-  // A long name had better reach over the shore than be too small to read.
-  const height = Math.min(size, Math.max(em * 0.9, width / textWidth(text)));
+  const least = em * 0.9;
+  // On a phone there is room for the name alone. A long one had better reach over the shore than be too small to read.
+  const isCramped = textWidth(label) * least > place.r * 2 && label.includes(side.name);
+  const text = isCramped ? side.name : label;
+  const height = Math.min(size, Math.max(least, width / textWidth(text)));
   const top = y + em * (hasFigure ? -1.15 : 0.2);
   const half = (textWidth(text) * height) / 2;
   return {

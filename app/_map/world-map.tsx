@@ -11,7 +11,7 @@ import {
   useRef,
   useState,
 } from "react";
-import { useSize } from "../_kit/use-size";
+import { type Size, useSize } from "../_kit/use-size";
 import { type CutLine, CutLineDrawing, halvesOf, sideWords, useCutLine } from "./cut-line";
 import { type Facts, type Layout, layOut } from "./layout";
 import { CityMark, CityName, HoleMark, Lights, LinkLine, NameLine } from "./marks";
@@ -81,7 +81,7 @@ export function WorldMap(props: MapProps) {
   );
 }
 
-function Drawing(props: MapProps & Box & { readonly em: number }) {
+function Drawing(props: MapProps & Size) {
   const { cities, links, sides = [], room = snug, mark = 0.52, width, height, em, head, foot } = props;
   const id = useId();
   // Cities do not move: the layout is made once for each set of them, not for each picture or each vote.
@@ -140,7 +140,7 @@ function Drawing(props: MapProps & Box & { readonly em: number }) {
         {cut !== null && <CutLineDrawing cut={cut} width={width} height={height} em={em} />}
       </svg>
       {isTool && <CutHandle cut={cut} onKeyDown={line.onKeyDown} />}
-      {props.card && <Beside card={props.card} layout={layout} width={width} height={height} />}
+      {props.card && <Beside card={props.card} layout={layout} size={props} />}
       <div className={`absolute inset-x-0 top-0 ${lights(first)}`}>{head}</div>
       <div className={`absolute inset-x-0 bottom-0 ${lights(last)}`}>{foot}</div>
     </>
@@ -286,14 +286,22 @@ function Cities({
 /** Something that belongs to a city, or to the link between two: it stands beside them and covers neither. */
 type Card = { readonly at: readonly string[]; readonly content: ReactNode };
 
-const width = 276;
+const cardWidth = 276;
 const edge = 8;
 
 /**
  * Puts a card below its cities where they lie in the upper half of the map, and above them in the lower. On a
  * phone, where there is no room beside anything, it lies at the foot of the window.
  */
-function Beside({ card, layout, ...box }: Box & { readonly card: Card; readonly layout: Layout }) {
+function Beside({
+  card,
+  layout,
+  size: box,
+}: {
+  readonly size: Size;
+  readonly card: Card;
+  readonly layout: Layout;
+}) {
   const spots = card.at.flatMap((id) => layout.spots.get(id) ?? []);
   if (spots.length === 0) return null;
   const moved = layout.parts.map(({ moved }) => moved);
@@ -302,6 +310,7 @@ function Beside({ card, layout, ...box }: Box & { readonly card: Card; readonly 
   const [x, y] = [middle((spot) => spot.x), middle((spot) => spot.y)];
   // The parts of a torn map have moved a little, and the card keeps clear of either place.
   const away = 18 + middle(({ r }) => r) + Math.max(0, ...moved.map((by) => Math.abs(by.y)));
+  const width = cardWidth * box.zoom;
   const left = Math.min(Math.max(edge, x - width / 2), Math.max(edge, box.width - width - edge));
   const place = y < box.height * 0.55 ? { top: y + away } : { bottom: box.height - y + away };
   return (

@@ -100,8 +100,8 @@ export function Recording({
     "inline-flex min-h-11 items-center whitespace-nowrap rounded-[0.875rem] px-4 text-base font-city max-sm:px-2.5";
   const quiet = `${bar} bg-surface inset-ring-[1.5px] inset-ring-outline`;
   return (
-    <main className="flex h-dvh min-h-[34rem] flex-col bg-canvas">
-      <header className="flex flex-wrap items-center gap-x-5 gap-y-2 px-6 pt-4 max-lg:px-4">
+    <main className="board flex h-dvh min-h-[34rem] flex-col bg-canvas">
+      <header className="flex flex-wrap items-center gap-x-5 gap-y-2 px-6 pt-4 lg:py-3 max-lg:px-4">
         <Wordmark />
         <h1 className="font-strong">
           <OwnWords>{title}</OwnWords>

@@ -36,7 +36,7 @@ export function Frame({
       <div aria-hidden="true" className="fixed inset-0 -z-10 bg-canvas transition-colors duration-180" />
       <div
         className={cx(
-          "flex h-dvh flex-col px-6 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))]",
+          "board flex h-dvh flex-col px-6 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))]",
           beside === undefined
             ? "wide:grid wide:grid-cols-[minmax(0,1fr)_min(27rem,42vw)] wide:grid-rows-[auto_1fr_auto] wide:gap-x-16 wide:px-10 wide:pt-7"
             : "wide:w-100 wide:px-8 wide:pt-6",

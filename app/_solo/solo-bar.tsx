@@ -61,7 +61,7 @@ export function SoloBar({
   const down = pod.sites.filter(({ status }) => status === "dead").map(({ id }) => id);
   const repairs = repairsOf({ faults: pod.faults, isWhole: state.isWhole, down });
   return (
-    <header className="relative flex flex-wrap items-center gap-x-7 gap-y-2 px-6 pt-4 max-lg:px-4 max-sm:gap-x-3">
+    <header className="relative flex flex-wrap items-center gap-x-7 gap-y-2 px-6 pt-4 lg:py-3 max-lg:px-4 max-sm:gap-x-3">
       <h1 className="sr-only">Try it alone</h1>
       <Wordmark />
       {onBack !== null && (

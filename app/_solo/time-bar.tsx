@@ -5,7 +5,7 @@ import type { SoloState } from "@/lib/tools/solo/desk";
 import { speeds, stripMs } from "@/lib/tools/solo/time";
 import { cx } from "../_kit/cx";
 import { clockTime } from "../_kit/format";
-import { useSize } from "../_kit/use-size";
+import { useDrawnWidth } from "../_kit/use-size";
 import { deedWords } from "./deed-words";
 import type { Desk } from "./desk";
 
@@ -135,7 +135,7 @@ function Strip({
   lengthMs,
 }: Omit<Parameters<typeof TimeBar>[0], "lengthMs"> & { readonly lengthMs: number }) {
   const frame = useRef<HTMLDivElement>(null);
-  const width = useSize(frame)?.width ?? 0;
+  const width = useDrawnWidth(frame);
   const endMs = Math.max(lengthMs, state.headMs);
   const x = (ms: number) => (ms / endMs) * width;
   const each = Math.max(1, Math.ceil(endMs / stripMs / barsMost));
@@ -196,7 +196,7 @@ function Strip({
             type="button"
             aria-label={`${lost} lost at ${clockTime(atMs)}: why?`}
             className="absolute top-[6.1rem] h-8 w-20 cursor-pointer rounded-lg"
-            style={{ left: x(atMs) - 12 }}
+            style={{ left: `${(x(atMs) - 12) / 16}rem` }}
             onClick={() => onWhy(atMs)}
           />
         ))}
@@ -224,7 +224,7 @@ function Marks({
         <path key={atMs} d={`M${x(atMs)} 24V92`} className="stroke-text" strokeWidth="2" />
       ))}
       {apart(done, x).map(({ atMs, words }) => (
-        <text key={atMs} x={x(atMs) - 3} y="14" className="fill-text text-note font-city">
+        <text key={atMs} x={x(atMs) - 3} y="14" fontSize="14" className="fill-text font-city">
           {words}
         </text>
       ))}
@@ -232,7 +232,7 @@ function Marks({
         <g key={atMs} transform={`translate(${x(atMs)} 111)`}>
           <path d="M0-8 8 0 0 8-8 0Z" className="fill-diverged" />
           <path d="M-3-1.4H3M-3 1.4H3M1.8-3.4-1.8 3.4" className="stroke-diverged-ink" strokeWidth="1.1" />
-          <text x="13" y="5" className="fill-text text-note font-city">
+          <text x="13" y="5" fontSize="14" className="fill-text font-city">
             {words}
           </text>
         </g>

@@ -11,7 +11,7 @@ import { type Sort, type Stop, type StopsBySort, sorts, stopAt, stopsBySort } fr
 import { clockTime } from "../_kit/format";
 import { Opening } from "../_kit/opening";
 import { useEscape } from "../_kit/use-escape";
-import { useSize } from "../_kit/use-size";
+import { useDrawnWidth } from "../_kit/use-size";
 import { Checks, proofsOf } from "./checks";
 import type { RunAnswers } from "./desk";
 import { Moments } from "./moments";
@@ -267,7 +267,7 @@ function WindowBar({
   readonly onLook: (fromMs: number, toMs: number) => void;
 }) {
   const frame = useRef<HTMLDivElement>(null);
-  const width = useSize(frame)?.width ?? 0;
+  const width = useDrawnWidth(frame);
   const x = (ms: number) => (ms / Math.max(1, state.headMs)) * width;
   const most = state.picture.sites.length;
   const half = (shown.toMs - shown.fromMs) / 2;

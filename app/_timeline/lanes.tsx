@@ -6,10 +6,12 @@ import type { PodPicture, SitePicture } from "@/lib/protocol/lab/picture";
 import type { TraceEvent } from "@/lib/protocol/trace";
 import type { Role } from "@/lib/protocol/view";
 import { clockTime } from "../_kit/format";
-import { useSize } from "../_kit/use-size";
+import { useDrawnWidth } from "../_kit/use-size";
 import { type SiteState, siteStateOf, stateColours } from "../_site/site-state";
 
 const nameWidth = 96;
+const rowHeight = 22;
+const windowMs = 120_000;
 const top = 20;
 const bottom = 18;
 const epochNameWidth = 54;
@@ -32,22 +34,9 @@ const barHeight: Record<SiteState, number> = {
  * world's writes did not succeed.
  * A picture: the feed beside it says the same in words.
  */
-export function Lanes({
-  pod,
-  events,
-  windowMs = 120_000,
-  rowHeight = 22,
-  scale = 1,
-}: {
-  readonly pod: PodPicture;
-  readonly events: readonly TraceEvent[];
-  readonly windowMs?: number;
-  readonly rowHeight?: number;
-  /** CSS pixels a drawing unit; names are 13 units high. */
-  readonly scale?: number;
-}) {
+export function Lanes({ pod, events }: { readonly pod: PodPicture; readonly events: readonly TraceEvent[] }) {
   const frame = useRef<HTMLDivElement>(null);
-  const width = (useSize(frame)?.width ?? 0) / scale;
+  const width = useDrawnWidth(frame);
   const sites = pod.sites.filter((site) => site.status !== "empty");
   const height = top + sites.length * rowHeight + bottom;
   const from = Math.max(0, pod.nowMs - windowMs);
@@ -86,7 +75,7 @@ export function Lanes({
             {stretchesOf(events, site, pod.nowMs)
               .filter((stretch) => stretch.toMs > from)
               .map((stretch) => (
-                <Bar key={stretch.fromMs} stretch={stretch} x={x} rowHeight={rowHeight} />
+                <Bar key={stretch.fromMs} stretch={stretch} x={x} />
               ))}
           </g>
         ))}
@@ -170,15 +159,7 @@ function CutTimes({
     });
 }
 
-function Bar({
-  stretch,
-  x,
-  rowHeight,
-}: {
-  readonly stretch: Stretch;
-  readonly x: Scale;
-  readonly rowHeight: number;
-}) {
+function Bar({ stretch, x }: { readonly stretch: Stretch; readonly x: Scale }) {
   const left = x(stretch.fromMs);
   const size = (rowHeight - 4) * barHeight[stretch.state];
   const { fill, stroke } = stateColours[stretch.state];

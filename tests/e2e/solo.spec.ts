@@ -160,7 +160,32 @@ test("a mark of a loss opens why it happened: the diagram, the same as a list, a
     .click();
   await expect(headline).toContainText("Broken here:");
   await page.getByRole("button", { name: "Back to the run" }).click();
+  await page.getByRole("button", { name: "Why?", exact: true }).click();
+  await expect(headline).toContainText("never crossed the cut.");
+  await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
+});
+
+test("a window twice as large shows the same twice as large, a city's card and the bar of time too", async ({
+  server,
+  page,
+}) => {
+  const widthsAt = async (times: number) => {
+    await page.setViewportSize({ width: 1366 * times, height: 768 * times });
+    await openPaused(page, server.origin);
+    await page
+      .getByRole("button", { name: /^Frankfurt/ })
+      .first()
+      .click();
+    const parts = [
+      page.getByRole("button", { name: "What if?" }),
+      page.getByRole("button", { name: "Crash", exact: true }).locator(".."),
+      page.getByRole("region", { name: "Time" }).locator("circle"),
+    ];
+    return Promise.all(parts.map(async (part) => (await part.boundingBox())?.width ?? Number.NaN));
+  };
+  const [small, large] = [await widthsAt(1), await widthsAt(2)];
+  for (const [n, width] of small.entries()) expect(Math.abs((large[n] ?? 0) / width - 2)).toBeLessThan(0.1);
 });
 
 test("a story is chosen from the list, tells what happens when it happens, and rests at its end", async ({
