@@ -134,8 +134,9 @@ export async function openIdbJournal(seatId: string, incarnation: number): Promi
     const replaced = changes.findLastIndex((change) => change.replace);
     const records = changes.slice(Math.max(0, replaced)).flatMap((change) => change.records);
     // The row at `begins` stays: it is the fence on which the commit of an older incarnation fails.
-    const old = [IDBKeyRange.upperBound(begins, true), IDBKeyRange.bound(begins, next, true, true)];
-    const add = (to: IDBPDatabase<JournalDb>) => commit(unwrap(to), next, records, replaced >= 0 ? old : []);
+    const old =
+      replaced < 0 ? [] : [IDBKeyRange.upperBound(begins, true), IDBKeyRange.bound(begins, next, true, true)];
+    const add = (to: IDBPDatabase<JournalDb>) => commit(unwrap(to), next, records, old);
     try {
       await connected(add, async (to) => {
         if (!(await isCommitted(to, next, incarnation))) await add(to);
