@@ -213,19 +213,17 @@ export function createPace(
   tellAll: () => void,
   onError: (error: unknown) => void,
 ): Pace {
-  let toldAt = Number.NEGATIVE_INFINITY;
   let turnAt = 0;
   let timer: NodeJS.Timeout | null = null;
   let dueAt = 0;
   let restMs = soonestMs;
-  const refreshing = setInterval(() => {
-    if (performance.now() - toldAt >= latestMs) tryNow();
-  }, latestMs);
+  const refreshing = setInterval(tryNow, latestMs);
 
   function now(): void {
     if (timer !== null) clearTimeout(timer);
     timer = null;
-    toldAt = performance.now();
+    refreshing.refresh();
+    const toldAt = performance.now();
     // One turn at most is taken ahead, however often a teacher's commands are shown at once.
     turnAt = toldAt + restMs + Math.min(restMs, Math.max(0, turnAt - toldAt));
     tellAll();

@@ -50,3 +50,15 @@ test("what was told early took the next turn's place: a storm of votes makes no 
   expect(pictures).toBeLessThanOrEqual(10_000 / restMs + 2);
   wall.close();
 });
+
+test("a room in which nobody reports anything is shown again a second after its last picture", () => {
+  const tellAll = vi.fn();
+  const pace = createPace({ soonestMs: restMs, mostMs: restMs }, tellAll, vi.fn());
+  vi.advanceTimersByTime(100);
+  pace.now();
+  vi.advanceTimersByTime(999);
+  expect(tellAll).toHaveBeenCalledTimes(1);
+  vi.advanceTimersByTime(1);
+  expect(tellAll).toHaveBeenCalledTimes(2);
+  pace.close();
+});
