@@ -173,10 +173,7 @@ test("a window twice as large shows the same twice as large, a city's card and t
   const widthsAt = async (times: number) => {
     await page.setViewportSize({ width: 1366 * times, height: 768 * times });
     await openPaused(page, server.origin);
-    await page
-      .getByRole("button", { name: /^Frankfurt/ })
-      .first()
-      .click();
+    await page.getByRole("button", { name: /^Frankfurt(?! to )/ }).click();
     const parts = [
       page.getByRole("button", { name: "What if?" }),
       page.getByRole("button", { name: "Crash", exact: true }).locator(".."),
