@@ -107,16 +107,18 @@ describe.each(Object.entries(implementations))("a lab store: %s", (name, openSto
     await store.close();
   });
 
-  test("lines that are kept with a row are read with their vector clock, beside those that have their own", async () => {
+  test("lines that are kept with a row or a ditto are read with their vector clock, beside those that have their own", async () => {
     const { store } = await openStore();
     const stamp = '"atMs":2,"errMs":0,"wallMs":2,"hlc":[2,0],"kind":"note","text":"t"';
     const line = (e: number, vc: string) => `{"site":"pune","e":${e},"vc":${vc},${stamp}}`;
-    const lines = `${line(1, '{"pune":1}')}\n${line(2, "{}")}\t7,0,2\n`;
-    await store.appendTrace(lab, pod, [{ site: "pune", lastE: 2, events: 2, lines }]);
+    const lines = `${line(1, '{"pune":1}')}\n${line(2, "{}")}\t7,0,2\n${line(3, "{}")}\t\n`;
+    await store.appendTrace(lab, pod, [{ site: "pune", lastE: 3, events: 3, lines }]);
     const read: string[] = [];
     for await (const page of traceLines(store, lab, pod, ["mumbai", "lima", "pune"] as SiteId[]))
       read.push(page);
-    expect(read).toEqual([`${line(1, '{"pune":1}')}\n${line(2, '{"mumbai":7,"pune":2}')}\n`]);
+    expect(read).toEqual([
+      `${line(1, '{"pune":1}')}\n${line(2, '{"mumbai":7,"pune":2}')}\n${line(3, '{"mumbai":7,"pune":3}')}\n`,
+    ]);
     await store.close();
   });
 

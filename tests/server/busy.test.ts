@@ -1,4 +1,7 @@
+import { Namespace } from "socket.io";
 import { expect, test, vi } from "vitest";
+import type { LabCode, PodId } from "../../lib/protocol/ids";
+import { seatsRoom } from "../../server/gateway/rooms";
 import { authOf, join } from "./fake-seat";
 import { connect, createLab, followPicture, openConsole, startServer, until } from "./harness";
 
@@ -16,9 +19,13 @@ test("a server that is late tells phones less often what is new, so that heartbe
   const lab = await createLab(server);
   const seat = await join(server, lab.code);
   const [onPhone, onWall]: [number[], number[]] = [[], []];
-  const phone = await connect(server, "control", authOf(seat.claim), (socket) =>
-    followPicture(socket, () => void onPhone.push(performance.now())),
-  );
+  // A seat's picture has no clock in it, and when it arrives is the machine's doing: it is timed as it is sent.
+  const { to } = Namespace.prototype;
+  const sending = vi.spyOn(Namespace.prototype, "to").mockImplementation(function (this: Namespace, room) {
+    if (room === seatsRoom(lab.code as LabCode, "pod-1" as PodId)) onPhone.push(performance.now());
+    return to.call(this, room);
+  });
+  const phone = await connect(server, "control", authOf(seat.claim));
   const wall = await openConsole(server, lab);
   followPicture(wall.socket, () => void onWall.push(performance.now()));
   const report = () => ({ links: [], lagOps: null, cannotWrite: `Not at ${now()}.`, diverged: false });
@@ -26,11 +33,11 @@ test("a server that is late tells phones less often what is new, so that heartbe
   await until("the phone has heard for a while", () => onPhone.length > 6);
   clearInterval(reporting);
   // The first two may be of before it knew.
-  const rests = restsOf(onPhone).slice(2);
-  expect(rests.reduce((sum, ms) => sum + ms) / rests.length).toBeGreaterThan(790);
+  expect(Math.min(...restsOf(onPhone).slice(2))).toBeGreaterThan(790);
   expect(onWall.length).toBeGreaterThan(onPhone.length + 2);
   for (const each of [seat, phone, wall.socket]) each.close();
   await server.close();
   clock.mockRestore();
+  sending.mockRestore();
   expect(server.errors).toEqual([]);
 });

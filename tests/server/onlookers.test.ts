@@ -46,6 +46,7 @@ test("who has followed a class all along and who comes late see the same picture
     const forSeats = seatPictureSchema.parse(late.picture);
     expect(onPhones).toEqual([forSeats, forSeats]);
   }, 10_000);
+  expect(onPhones[0]?.pods[0]).not.toHaveProperty("faults");
   for (const each of [...seats, early.socket, late.socket, first, second]) each.close();
   await server.close();
   expect(server.errors).toEqual([]);
@@ -54,6 +55,25 @@ test("who has followed a class all along and who comes late see the same picture
 function never(): never {
   throw new Error("there are two seats");
 }
+
+test("a class of forty costs its phones a fraction of the whole picture, however busy it is", async () => {
+  const server = await startServer();
+  const lab = await createLab(server, { sites: 40 });
+  const seats = await Promise.all(Array.from({ length: 40 }, () => join(server, lab.code)));
+  for (const seat of seats) seat.keepBeating();
+  const sizes: number[] = [];
+  const watching = await connect(server, "control", authOf(seats[0]?.claim ?? never()), (socket) =>
+    socket.on("picture", (changes) => sizes.push(JSON.stringify(changes).length)),
+  );
+  const report = () => ({ links: [], lagOps: null, cannotWrite: `Not at ${Date.now()}.`, diverged: false });
+  const reporting = setInterval(() => watching.emit("report", report()), 100);
+  await until("it has heard for a while", () => sizes.length > 4);
+  clearInterval(reporting);
+  const [whole = 0] = sizes;
+  expect(Math.max(...sizes.slice(3))).toBeLessThan(whole / 5);
+  for (const each of [...seats, watching]) each.close();
+  await server.close();
+});
 
 test("phones are sent nothing while writes are only saved and copied, and of what does happen just the change", async () => {
   const server = await startServer();
