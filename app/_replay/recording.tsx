@@ -107,7 +107,7 @@ export function Recording({
           <OwnWords>{title}</OwnWords>
         </h1>
         {others}
-        <p className="min-w-0 flex-1 text-muted tabular-nums">
+        <p className="min-w-36 flex-1 text-muted tabular-nums">
           {writesOk} saved, {lostWrites} lost
         </p>
         <CutNote line={cutLine} />
