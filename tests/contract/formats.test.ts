@@ -8,7 +8,7 @@ import { type JsonSchema, refusals } from "./wider";
 
 type Formats = Partial<Readonly<Record<FormatName, JsonSchema>>>;
 /** The number that the stores of each release carry. */
-const storeVersions = { "26d15ec": 0, a6d858f: 1 } as const;
+const storeVersions = { "26d15ec": 0, a6d858f: 1, b94e576: 2 } as const;
 
 describe.each(releases)("what %s wrote", (release) => {
   const formats = released<Formats>(release, "formats");

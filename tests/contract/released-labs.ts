@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import Database from "libsql";
+import type { ClassReport } from "../../lib/protocol/lab/class-report";
 import type { LabStore } from "../../server/store/lab-store";
 import { createSqliteStore } from "../../server/store/sqlite-store";
 import { type Release, released, releasedFile } from "./released";
@@ -24,6 +25,21 @@ export type Databases = Readonly<
 >;
 
 export const labsOf = (release: Release) => released<readonly ReleasedLab[]>(release, "labs");
+
+/** A lab whose server was stopped during the second act of the `taster` lesson. */
+type ReleasedLessonLab = Pick<ReleasedLab, "code" | "key" | "keys" | "journals"> & {
+  readonly reportToken: string;
+  readonly report: ClassReport;
+  readonly act: { readonly id: string; readonly step: string };
+  /** `answer` is the student's prediction in the second act. */
+  readonly students: readonly { readonly site: string; readonly url: string; readonly answer: number }[];
+  /** The site that a stand-in bot was still running. */
+  readonly heldByStandIn: string;
+  /** The site that a stand-in bot had run until its student returned. */
+  readonly handedBack: string;
+};
+
+export const lessonLabOf = (release: Release) => released<ReleasedLessonLab>(release, "lesson-lab");
 
 /** The data folder of a release, its labs given another hour, taken over by today's store. */
 export async function openReleased(

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { placeIn } from "../../app/_solo/opened-link";
 import { lessonNamed } from "../../lib/lesson/bundled/all";
 import { scenarioNamed } from "../../lib/scenario/bundled/all";
-import { released } from "./released";
+import { released, releasesSince } from "./released";
 
 /** What an address of `/solo` opens; null where it would say that there is no such thing. */
 async function opened(link: string): Promise<unknown> {
@@ -13,7 +13,7 @@ async function opened(link: string): Promise<unknown> {
 }
 
 // Those of 26d15ec led to seats and consoles alone: `released-seats.test.ts` opens them.
-test("links to runs, scenarios and lessons of a6d858f still open them", async () => {
-  for (const link of released<readonly string[]>("a6d858f", "links"))
+test.each(releasesSince("a6d858f"))("/solo links from %s still open", async (release) => {
+  for (const link of released<readonly string[]>(release, "links"))
     expect(await opened(link), link).not.toBeNull();
 });

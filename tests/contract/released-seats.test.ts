@@ -1,8 +1,9 @@
 import type { Page } from "playwright";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { openConsole } from "../server/harness";
 import { createSeatRig, put, ready, stateOf, viewOf } from "../unit/session/seat-rig";
-import { releases } from "./released";
-import { type Databases, labsOf, openReleased } from "./released-labs";
+import { releases, releasesSince } from "./released";
+import { type Databases, labsOf, lessonLabOf, openReleased } from "./released-labs";
 
 describe.each(releases)("a class of %s whose server was upgraded", (release) => {
   test("comes back to its cities with everything that it had saved, whatever the system", async () => {
@@ -30,6 +31,57 @@ describe.each(releases)("a class of %s whose server was upgraded", (release) => 
     }
     await rig.close();
     remove();
+  });
+});
+
+describe.each(releasesSince("b94e576"))("a lesson in progress on %s, after an upgrade", (release) => {
+  const lab = lessonLabOf(release);
+
+  async function upgrade() {
+    const { store, remove } = await openReleased(release);
+    const rig = await createSeatRig(store);
+    onTestFinished(() => rig.close().then(remove));
+    return rig;
+  }
+
+  test("its report keeps the results and predictions of the finished act", async () => {
+    const { origin } = await upgrade();
+    const response = await fetch(`${origin}/api/labs/${lab.code}/lesson-report`, {
+      headers: { Authorization: `Bearer ${lab.reportToken}` },
+    });
+    const { students, bots, cities } = lab.report;
+    const acts = lab.report.acts.map(({ id, question, expected, result }) => ({
+      id,
+      question,
+      expected,
+      result,
+    }));
+    expect(await response.json()).toMatchObject({ students, bots, cities, acts });
+  });
+
+  test("students reclaim their seats, predictions and data, including from a stand-in bot", async () => {
+    const rig = await upgrade();
+    const teacher = await openConsole(rig, lab);
+    onTestFinished(() => void teacher.socket.close());
+    const city = (site: string) => teacher.picture?.cities.find((each) => each.site === site);
+    const browser = await rig.context.newPage();
+    await browser.goto(rig.origin);
+    await browser.evaluate(fillDatabases, lab.journals);
+    await browser.close();
+    await expect.poll(() => city(lab.heldByStandIn)).toMatchObject({ isBot: true });
+
+    const tabs = await Promise.all(
+      lab.students.map(async ({ site, url, answer }) => {
+        const tab = await rig.openSeat(`${rig.origin}${url}`);
+        await expect.poll(() => viewOf(tab)).toMatchObject({ site, act: { ...lab.act, answer } });
+        await expect.poll(() => city(site)).toMatchObject({ isBot: false, isHere: true });
+        return tab;
+      }),
+    );
+    for (const tab of tabs) {
+      await expect.poll(async () => (await stateOf(tab)).keys).toMatchObject(lab.keys);
+      await expect.poll(async () => (await put(tab, "after", "the upgrade")).status).toBe("ok");
+    }
   });
 });
 

@@ -5,8 +5,11 @@ import { gunzipSync } from "node:zlib";
  * What the released versions wrote down, recorded by running them: `released/COMMIT/`. Whoever changes a format adds
  * what the version before wrote of it, in the same commit.
  */
-export const releases = ["26d15ec", "a6d858f"] as const;
+export const releases = ["26d15ec", "a6d858f", "b94e576"] as const;
 export type Release = (typeof releases)[number];
+
+/** `first` and every later release, for fixtures that earlier releases lack. */
+export const releasesSince = (first: Release): readonly Release[] => releases.slice(releases.indexOf(first));
 
 export function released<T>(release: Release, file: string): T {
   return JSON.parse(releasedFile(release, `${file}.json`).toString("utf8")) as T;
