@@ -82,3 +82,21 @@ test.each(["postgres-async", "redis-sentinel", "etcd-raft"])(
     }
   },
 );
+
+test("there is no downtime while the primary serves its own clients, however seldom they write", () => {
+  const { metrics } = play("postgres-async", [{ atMs: 1000, do: "cut", from: "mumbai", to: "pune" }], {
+    durationMs: 10_000,
+    sites: ["mumbai", "pune"],
+    cluster: { mode: "active-passive" },
+    traffic: ["mumbai", "pune"].map((site, i) => ({
+      session: site,
+      site,
+      everyMs: 2000,
+      fromMs: 500 + 100 * i,
+      mix: { put: 1 },
+      keys: [site],
+    })),
+  });
+  expect(metrics.downMs).toBe(0);
+  expect(metrics.worstMs).toBeGreaterThan(7000);
+});

@@ -3,6 +3,7 @@ import type { Outage } from "../../protocol/lab/picture";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Ended } from "../operations";
 import { type EventOf, isRead } from "../outcomes";
+import { createServedClients } from "./served-clients";
 
 /** Times in which no site could save a write, whether anybody tried or not. */
 export type Outages = {
@@ -38,6 +39,7 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
   /** Null where nobody has said. */
   let canWrite: boolean | null = null;
   let failed = 0;
+  const served = createServedClients(open);
   let latest: Outage | null = null;
   let longest: Outage | null = null;
 
@@ -62,7 +64,17 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
     failed = 0;
   }
 
-  function onSaved({ call, end: { atMs } }: Ended): void {
+  /** An outage that has not ended, unless some client is only pausing between two writes. */
+  function ongoing(nowMs: number): Outage | null {
+    const outage = underWay(nowMs);
+    return outage !== null && canWrite === null && served.someAt(nowMs) ? null : outage;
+  }
+
+  function onSaved(write: Ended): void {
+    const {
+      call,
+      end: { atMs },
+    } = write;
     savedMs = Math.max(savedMs ?? atMs, atMs);
     if (sinceMs !== null && atMs <= sinceMs) return;
     const tookMs = atMs - call.atMs;
@@ -71,7 +83,10 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
       hasHung && sinceMs !== null && atMs - sinceMs >= noticeableMs
         ? { lastOkMs: sinceMs, firstOkMs: null, failed }
         : null;
-    end(underWay(atMs) ?? hung, atMs);
+    const outage = underWay(atMs) ?? hung;
+    const isPause =
+      outage !== null && canWrite === null && tookMs < noticeableMs + usualMs() && served.includes(write);
+    end(isPause ? null : outage, atMs);
   }
 
   function onRefused({ call }: Ended): void {
@@ -87,6 +102,7 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
 
   return {
     add(event) {
+      served.add(event);
       if (event.kind !== "note" || event.site !== "coordinator" || event.canWrite === undefined) return;
       // An outage also ends when the coordinator reports that writes are possible again, before any client has tried.
       const over = event.canWrite ? underWay(event.atMs) : null;
@@ -96,9 +112,10 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
     ended(write) {
       if (write.end.kind === "ok") onSaved(write);
       else if (isNobodyThere(write.end.error)) onRefused(write);
+      served.ended(write);
     },
-    latest: (nowMs) => underWay(nowMs) ?? latest,
-    longest: (nowMs) => longerOf(longest, underWay(nowMs), nowMs),
+    latest: (nowMs) => ongoing(nowMs) ?? latest,
+    longest: (nowMs) => longerOf(longest, ongoing(nowMs), nowMs),
     lastSavedMs: () => savedMs,
     recall(outage) {
       if (outage.firstOkMs === null) return;

@@ -220,7 +220,9 @@ test("an outage runs from the last saved write to the next, whoever was refused 
   ] as const;
   expect(outage(20, ...saved("s:1", 0, 10))).toBeNull();
   expect(outage(800, ...lines)).toEqual({ lastOkMs: 10, firstOkMs: null, failed: 2 });
-  const late = [[820, "edge", invoke("w:2")], ...saved("s:2", 900, 950)] as const;
+  const late = [[820, "edge", invoke("w:2")], ...saved("t:2", 900, 950)] as const;
+  // A client that was never refused shows that somebody could write all along.
+  expect(outage(1000, ...lines, ...saved("s:2", 900, 950))).toBeNull();
   expect(outage(1000, ...lines, ...late)).toEqual({ lastOkMs: 10, firstOkMs: 950, failed: 2 });
   // A call of the outage that times out after its end belongs to it all the same.
   const timeout = [5820, "edge", notDone("unknown", "w:2", "TIMEOUT")] as const;
