@@ -7,6 +7,7 @@ const programs: Readonly<Record<string, string>> = {
   nginx: "nginx",
   caddy: "caddy",
   turnserver: "coturn",
+  ip: "iproute2",
 };
 
 /** Installs what is missing where that can be done; tests of what is missing still are left out, and say so. */

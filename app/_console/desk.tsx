@@ -12,7 +12,7 @@ import { Wordmark } from "../_kit/wordmark";
 import type { CutLine } from "../_map/cut-line";
 import { CitiesAloud } from "../_map/marks";
 import { mapOf } from "../_map/of-lab";
-import { namesOf } from "../_site/names";
+import { namesOf, namesOfClass } from "../_site/names";
 import { tellable } from "../_timeline/feed";
 import { systemName } from "../_workbench/systems";
 import { type RunCommands, useCommands } from "./commands";
@@ -113,6 +113,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
         >
           <Brand code={lab.code} onCode={() => setDetails("lab")} />
           <RunOfShow
+            nameOf={namesOfClass(lab)}
             lesson={lesson}
             teacher={teacher}
             here={lab.cities.filter(({ isHere }) => isHere).length}

@@ -1,4 +1,5 @@
 import { useState } from "react";
+import { classResultOf } from "@/lib/lesson/class-result";
 import {
   type ActPicture,
   accidents,
@@ -11,6 +12,8 @@ import { capital } from "@/lib/protocol/words";
 import { Button } from "../_kit/button";
 import { seconds } from "../_kit/format";
 import { OwnWords, quotable, useOwnWords } from "../_kit/own-words";
+import { counted, unreachableWords } from "../_screen/words";
+import type { NameOf } from "../_site/names";
 import type { RunCommands } from "./commands";
 
 type Jump = (act: ActPicture) => void;
@@ -21,6 +24,7 @@ export function RunOfShow({
   teacher,
   here,
   code,
+  nameOf,
   run,
   back,
 }: {
@@ -29,10 +33,12 @@ export function RunOfShow({
   /** How many cities are here, bots included. */
   readonly here: number;
   readonly code: string;
+  readonly nameOf: NameOf;
   readonly run: RunCommands;
   readonly back: (() => void) | null;
 }) {
   const { acts, act } = lesson;
+  const stalled = teacher?.stalled;
   const own = useOwnWords();
   const onJump: Jump = ({ id }) => void run("", { do: "act", id });
   const present = lesson.isOver ? acts.length : (act?.index ?? -1);
@@ -68,7 +74,22 @@ export function RunOfShow({
           </p>
         )}
         {act !== null && teacher?.meantFor !== undefined && (
-          <TooFew act={act.id} meantFor={teacher.meantFor} here={here} run={run} />
+          <RestartAct
+            act={act.id}
+            bots={teacher.meantFor - here}
+            run={run}
+            why={`Meant for ${teacher.meantFor} cities.`}
+            label={teacher.meantFor > here ? `Add ${counted(teacher.meantFor - here, "bot")}` : "Take all in"}
+          />
+        )}
+        {act !== null && stalled !== undefined && (
+          <RestartAct
+            act={act.id}
+            bots={stalled.botsNeeded}
+            run={run}
+            why={`Nobody can write: ${unreachableWords(stalled.missing.map(nameOf))}, and too few sites are left.`}
+            label={`Restart with those present${stalled.botsNeeded === 0 ? "" : ` and ${counted(stalled.botsNeeded, "bot")}`}`}
+          />
         )}
         {act?.question && teacher !== null && (
           <Expectations
@@ -104,35 +125,33 @@ export function RunOfShow({
   );
 }
 
-/** With fewer cities an act runs, but its words are no longer true: of three cities, two that die are a majority. */
-function TooFew({
+/** Offers to begin an act again that has too few sites, after adding `bots` bots. */
+function RestartAct({
   act,
-  meantFor,
-  here,
+  bots,
+  why,
+  label,
   run,
 }: {
   readonly act: string;
-  readonly meantFor: number;
-  readonly here: number;
+  readonly bots: number;
+  readonly why: string;
+  readonly label: string;
   readonly run: RunCommands;
 }) {
-  const [isFilling, setFilling] = useState(false);
-  const count = meantFor - here;
-  const bots = count === 1 ? "1 bot" : `${count} bots`;
-
-  async function fill(): Promise<void> {
-    setFilling(true);
-    if (count <= 0 || (await run("", { do: "addBots", count }))) await run("", { do: "act", id: act });
-    setFilling(false);
+  const [isRestarting, setRestarting] = useState(false);
+  async function restart(): Promise<void> {
+    setRestarting(true);
+    if (bots <= 0 || (await run("", { do: "addBots", count: bots }))) await run("", { do: "act", id: act });
+    setRestarting(false);
   }
-
   return (
-    <div className="mt-3 flex items-center justify-between gap-3">
+    <div className="mt-3 flex flex-wrap items-center justify-between gap-3">
       <p role="status" className="text-muted">
-        Meant for {meantFor} cities.
+        {why}
       </p>
-      <Button className="shrink-0" disabled={isFilling} onClick={() => void fill()}>
-        {count > 0 ? `Add ${bots}` : "Take all in"}
+      <Button disabled={isRestarting} onClick={() => void restart()}>
+        {label}
       </Button>
     </div>
   );
@@ -329,8 +348,10 @@ function Functions({
 }
 
 /** What an act came to, in three words: "3 votes lost", "21.0 s down", "nothing lost". */
-function resultWords({ result }: ActPicture): string | null {
-  if (result === null) return null;
+function resultWords(act: ActPicture): string | null {
+  if (act.result === null) return null;
+  const result = classResultOf(act.result, act.does);
+  if (result.missing !== undefined) return `${result.lostWrites} lost so far`;
   if (result.lostWrites > 0) return `${result.lostWrites} lost`;
   if (result.unknownWrites !== undefined) return `${result.unknownWrites} unknown`;
   // Where nobody took over, the time until somebody helped is what is remembered.

@@ -76,8 +76,9 @@ function brokenWords(pod: PodPicture): string | null {
     : `${sentences[0]} ${sentences.length - 1} more cities are not well.`;
 }
 
-function wordsOf({ faults }: PodPicture, { id, city, status }: SitePicture): string | null {
+function wordsOf({ faults }: PodPicture, { id, city, status, isUnreachable }: SitePicture): string | null {
   const { paused, skewMs } = siteCondition(faults, id);
+  if (isUnreachable) return `${city} is unreachable.`;
   if (status === "dead") return `${city} is down.`;
   if (paused) return `${city} is frozen.`;
   if (skewMs === 0) return null;

@@ -166,6 +166,8 @@ export function lossWords(
     }
     case "rule":
       return [`Two cities wrote without seeing each other.`, `The rule did not keep ${its}.`];
+    case "stranded":
+      return [only(undefined), "The act ended before that site reconnected."];
     case "disk-lost":
       return [
         only(why.copies),

@@ -9,6 +9,6 @@ export const lessonCards = bundledLessons.map(({ id, card, lesson }) => ({
 export type LessonCard = (typeof lessonCards)[number];
 
 /** The three that the front page offers. */
-export const firstCards = ["taster", "active-passive-or-active-active", "clocks"].flatMap(
+export const firstCards = ["hands-on", "taster", "active-passive-or-active-active"].flatMap(
   (id) => lessonCards.find((card) => card.id === id) ?? [],
 );

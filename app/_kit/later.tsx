@@ -1,10 +1,22 @@
 import { type ComponentType, createElement, lazy, type ReactNode, Suspense } from "react";
+import { untilLoaded } from "@/lib/session/until-loaded";
 
-/** A part of a page whose code is fetched when it is first shown; `meanwhile` stands in its place. */
+/**
+ * A component whose code is fetched when it is first shown, or earlier by `preload`; `meanwhile` stands in its place.
+ * A failed fetch is retried, so that going offline does not break the page.
+ */
 export function later<Props extends object>(
   load: () => Promise<ComponentType<Props>>,
   meanwhile: ReactNode = null,
-): ComponentType<Props> {
-  const Part = lazy(async () => ({ default: await load() }));
-  return (props) => <Suspense fallback={meanwhile}>{createElement(Part, props)}</Suspense>;
+): ComponentType<Props> & { readonly preload: () => void } {
+  let loading: Promise<ComponentType<Props>> | null = null;
+  function loadOnce(): Promise<ComponentType<Props>> {
+    loading ??= untilLoaded(load);
+    return loading;
+  }
+  const Part = lazy(async () => ({ default: await loadOnce() }));
+  return Object.assign(
+    (props: Props) => <Suspense fallback={meanwhile}>{createElement(Part, props)}</Suspense>,
+    { preload: () => void loadOnce() },
+  );
 }

@@ -1,4 +1,4 @@
-import type { Act, BreakVerb, PlacedVerb } from "@/lib/lesson/schema";
+import { type Act, type BreakVerb, canBeByHand, type PlacedVerb } from "@/lib/lesson/schema";
 import { accidentWords, usualAccidents } from "@/lib/lesson/words";
 import { capital } from "@/lib/protocol/words";
 import { type Control, changed, type Option, type Phrase, type Sentence } from "./phrase";
@@ -39,10 +39,15 @@ function linePhrase(act: Act, at: number): Phrase {
       kind: "one",
       label: "What happens",
       options: offered(line).map((verb): Option => {
-        const { afterMs, when } = line;
-        return { text: textOf(verb), isOn: isSame(verb, line), act: withLine({ ...verb, afterMs, when }) };
+        const { afterMs, when, byHand } = line;
+        return {
+          text: textOf(verb),
+          isOn: isSame(verb, line),
+          act: withLine({ ...verb, afterMs, when, ...(byHand && isForStudents(verb) && { byHand }) }),
+        };
       }),
     },
+    ...byHandControls(line, withLine),
     {
       kind: "number",
       unit: "s",
@@ -73,7 +78,42 @@ function linePhrase(act: Act, at: number): Phrase {
       deeds: [{ text: "Take it out", act: changed(act, { break: act.break.filter((_, i) => i !== at) }) }],
     },
   ];
-  return { ask: `What happens, number ${at + 1}?`, words: `${happens}${later}`, controls };
+  return {
+    ask: `What happens, number ${at + 1}?`,
+    words: `${happens}${line.byHand === undefined ? "" : " by hand"}${later}`,
+    controls,
+  };
+}
+
+const isForStudents = (verb: PlacedVerb) =>
+  canBeByHand(verb.do) && !(verb.do === "crash" && verb.disk === "lost");
+
+function byHandControls(
+  { byHand, ...line }: BreakVerb,
+  withLine: (line: BreakVerb) => Act,
+): readonly Control[] {
+  if (!isForStudents(line)) return [];
+  const within = (withinMs: number) => withLine({ ...line, byHand: { withinMs } });
+  const who: Control = {
+    kind: "one",
+    label: "Who does it",
+    options: [
+      { text: "The lab", isOn: byHand === undefined, act: withLine(line) },
+      { text: "The students, by hand", isOn: byHand !== undefined, act: within(byHand?.withinMs ?? 20_000) },
+    ],
+  };
+  if (byHand === undefined) return [who];
+  return [
+    who,
+    {
+      kind: "number",
+      unit: "s",
+      value: byHand.withinMs / 1000,
+      range: [0, 600],
+      label: "The lab does it for them after",
+      change: (value) => within(value * 1000),
+    },
+  ];
 }
 
 /** The faults that could be inserted after the first `after` lines. */

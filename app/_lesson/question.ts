@@ -180,6 +180,19 @@ export const askedMeasures: Readonly<Record<MeasureName, Asked>> = {
       truth: { metric: "downMs", upTo: [1000, 12_000, 3_600_000] },
     },
   },
+  failoverMs: {
+    ...time,
+    about: "How long a failover takes",
+    isSeen: (measured) => measured > 0,
+    isLoss: false,
+    seen: "a replica is promoted",
+    unseen: "no replica is promoted",
+    question: {
+      ask: "How long until a replica takes over?",
+      answers: ["Almost at once", "A few seconds", "Much longer"],
+      truth: { metric: "failoverMs", upTo: [1500, 12_000, 3_600_000] },
+    },
+  },
   customersWaitMs: {
     ...{ ...time, about: "How long customers wait", isSeen: aWhile, isLoss: false },
     ...{ seen: "customers wait", unseen: "no customer waits" },

@@ -44,7 +44,7 @@ export function mapOf(cities: readonly CityPicture[], pod: PodPicture | null): M
         state: isMember(site, pod) ? siteStateIn(site, pod.view) : ("customer" as const),
         says: `${isMember(site, pod) ? siteSentence(site, pod.view) : `${site.city}, customer`}${botWords(bots.has(site.id))}`,
         isBot: bots.has(site.id),
-        ...(isOneOfFew(site) && isHere(site) ? { label: `${site.city} leads` } : {}),
+        ...(isOneOfFew(site) && isHere(site) && !site.isUnreachable ? { label: `${site.city} leads` } : {}),
       })),
       ...customers.map((city) => ({
         ...placeOf({ ...city, id: city.site }),
@@ -116,7 +116,7 @@ function copyLinks(sites: readonly SitePicture[], leaders: readonly string[], po
   );
   return sites.flatMap((site) => {
     const leader = sites.find(({ id }) => id === leaderOf.get(site.id));
-    if (leader === undefined || leader.id === site.id || !isHere(site)) return [];
+    if (leader === undefined || leader.id === site.id || !isHere(site) || site.isUnreachable) return [];
     const isCut = pod.faults.links.some(
       ({ from, to, condition }) =>
         (condition.cut || condition.pulled) &&

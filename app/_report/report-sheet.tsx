@@ -1,5 +1,6 @@
 import { Fragment, type ReactNode } from "react";
 import { measuredClaims } from "@/lib/lesson/claims";
+import { classResultOf } from "@/lib/lesson/class-result";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { cx } from "../_kit/cx";
@@ -25,7 +26,7 @@ export function ReportSheet({
   readonly actions: ReactNode;
 }) {
   const acts = report.acts.filter(isPlayed);
-  const lost = acts.reduce((sum, { result }) => sum + result.lostWrites, 0);
+  const lost = acts.reduce((sum, { result, does }) => sum + classResultOf(result, does).lostWrites, 0);
   const unit = unitOf(acts);
   const claims = measuredClaims(acts);
   return (
@@ -44,7 +45,11 @@ export function ReportSheet({
         {/* The second line is short: beside it is room for the reader's own city. */}
         <div className="paper:grid paper:*:col-start-1 paper:*:row-start-1">
           <h1 className="mt-5.5 text-[min(6.5rem,14vw)] leading-[0.94] font-strong tracking-[-0.055em] print:text-[6.5rem]">
-            {lost === 0 ? "Nothing was lost." : `You lost ${counted(lost, unit)}.`}
+            {lost === 0
+              ? acts.some(({ result }) => result.lostWrites > 0)
+                ? `You lost no ${unit}s.`
+                : "Nothing was lost."
+              : `You lost ${counted(lost, unit)}.`}
             <br />
             {lost === 0 ? "You tried." : "On purpose."}
           </h1>
@@ -199,7 +204,7 @@ function Mine({
               )}
             </>
           )}
-          {ofOthers > 0 && ` Others in your city lost ${ofOthers}.`}
+          {ofOthers > 0 && ` Background traffic in your city lost ${ofOthers}.`}
         </span>
       </p>
     </div>

@@ -1,9 +1,10 @@
+import { backgroundWords, classResultOf } from "@/lib/lesson/class-result";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { accidents } from "@/lib/protocol/lab/lesson";
 import { cx } from "../_kit/cx";
 import { OwnWords, quotable } from "../_kit/own-words";
-import { waitedMs, waitName } from "../_screen/words";
+import { unreachableWords, waitedMs, waitName } from "../_screen/words";
 import { HeardMark } from "../_seat/heard";
 import { happened, isOneTotal, isPlayed, mostExpected, type Played } from "./words";
 
@@ -30,6 +31,13 @@ export function ActsTable({ acts, cities }: Pick<ClassReport, "acts" | "cities">
             <Expected act={act} />
             <span>
               <b className="font-strong tracking-[-0.02em]">{happened(act, nameOf)}</b>
+              {result.missing && (
+                <span className="text-muted">
+                  {" "}
+                  Provisional: {unreachableWords(result.missing.map(nameOf))}.
+                </span>
+              )}
+              <span className="text-muted"> {backgroundWords(classResultOf(result, act.does))}</span>
               {result.isTooShort && <span className="text-muted"> Stopped early.</span>}
               {isOneTotal(act) && <span className="text-muted"> With a row per vote none is lost.</span>}
             </span>
@@ -173,6 +181,7 @@ export function Deaths({
   return (
     <div className="grid gap-x-10 gap-y-6 sheet:grid-cols-2">
       {acts
+        .map((act) => ({ ...act, result: classResultOf(act.result, act.does) }))
         .filter(({ result }) => result.lostWrites > 0)
         .map(({ id, title, result }) => (
           <section key={id} aria-label={title} className="break-inside-avoid">

@@ -1,7 +1,8 @@
 import { csvTable } from "@/lib/kernel/csv";
+import { classResultOf } from "@/lib/lesson/class-result";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { resultHeadline } from "../_screen/result-words";
-import { foundLaterMs } from "../_screen/words";
+import { foundLaterMs, listed } from "../_screen/words";
 import type { NameOf } from "../_site/names";
 
 type Act = ClassReport["acts"][number];
@@ -32,7 +33,8 @@ function downWords(ms: number): string {
 
 /** What an act came to, in one short sentence: what was lost first, else how long it took. */
 export function happened(act: Played, nameOf: NameOf): string {
-  const { result, shows } = act;
+  const { shows } = act;
+  const result = classResultOf(act.result, act.does);
   const { unknownWrites = 0, gone = [] } = result;
   const unit = `saved ${unitOf([act])}`;
   // Where a leader died, its side is not one of two halves that met again.
@@ -47,7 +49,7 @@ export function happened(act: Played, nameOf: NameOf): string {
   }
   if (unknownWrites > 0) return `The fate of ${counted(unknownWrites, unit)} is unknown.`;
   if (merges !== null && merges.crdt === merges.cast && merges.bySide.length > 1)
-    return `${merges.bySide.map(({ cast }) => cast).join(" and ")} made ${merges.crdt}.`;
+    return `${merges.siblings.length > 3 ? `The counts of ${merges.siblings.length} sides` : listed(merges.siblings.map(String))} made ${merges.crdt}.`;
   return savedWords(act);
 }
 
@@ -55,7 +57,7 @@ export function happened(act: Played, nameOf: NameOf): string {
 function mergedWords({ cast, lww, bySide }: NonNullable<Played["result"]["merges"]>): string | null {
   const kept = bySide.find((side) => side.kept > 0 && side.kept === side.cast);
   const gone = bySide.find((side) => side.kept === 0 && side.cast > 0);
-  if (kept !== undefined && gone !== undefined)
+  if (bySide.length === 2 && kept !== undefined && gone !== undefined)
     return `${kept.name}’s ${kept.cast} replaced ${gone.name}’s ${gone.cast}.`;
   return lww < cast ? `Of ${cast} votes in the cut, ${lww} counted.` : null;
 }
@@ -71,8 +73,9 @@ export function isOneTotal({ does, shows, result }: Played): boolean {
 function savedWords(act: Played): string {
   const { result, asks } = act;
   const { downMs, phases, leaderChanges = 0 } = result;
-  if (downMs < 100 || asks === "sidesThatSaved" || asks === "failovers")
+  if (downMs < 100 || asks === "sidesThatSaved" || asks === "failovers" || asks === "failoverMs")
     return resultHeadline(act, result, { unit: "write", nameOf: String, isQuorum: true })[0];
+  if (result.isStillDown) return `Still down after ${downWords(downMs)}.`;
   const laterMs = foundLaterMs(result);
   if (laterMs !== null) return `Back after ${downWords(downMs)}. Most waited ${downWords(downMs + laterMs)}.`;
   return phases === null && leaderChanges === 0

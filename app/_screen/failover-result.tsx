@@ -1,3 +1,4 @@
+import { backgroundWords, classResultOf } from "@/lib/lesson/class-result";
 import type { ActPicture, ActResult } from "@/lib/protocol/lab/lesson";
 import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
 import { OwnWords, quotable, useOwnWords } from "../_kit/own-words";
@@ -5,10 +6,11 @@ import { textWidth } from "../_map/names";
 import { type NameOf, namesOfClass } from "../_site/names";
 import { SiteIcon } from "../_site/site-mark";
 import { decidingOf, explanationOf } from "./explanation";
+import { FailoverTimes, failoversToShow } from "./failover-times";
 import { leaderOf } from "./live-map";
 import { isAboutSaving, resultHeadline } from "./result-words";
 import { ActFoot, fitted, InTurn, inTurn, Wall } from "./wall";
-import { foundLaterMs, unitOf } from "./words";
+import { foundLaterMs, unitOf, unitWithTraffic } from "./words";
 
 const most = 3;
 
@@ -23,17 +25,21 @@ export function FailoverResult({
   readonly pod: PodPicture | null;
 }) {
   if (act.result === null) return null;
+  const own = classResultOf(act.result, act.does);
   // How long customers looked for a new leader is the result of an act that is about them.
-  const result = act.asks === "customersWaitMs" ? act.result : { ...act.result, customersWaitMs: null };
+  const result = act.asks === "customersWaitMs" ? own : { ...own, customersWaitMs: null };
   const unit = unitOf(lab);
   const nameOf = namesOfClass(lab);
   const isQuorum = pod?.view.cluster.mode === "quorum";
-  const headline = resultHeadline(act, result, { unit, nameOf, isQuorum });
+  const headline = resultHeadline(act, result, { unit, unitOfAll: unitWithTraffic(lab), nameOf, isQuorum });
+  const failovers = failoversToShow(lab, act);
   const deciding = decidingOf(result, pod);
   const isStuck = deciding?.parts.every(({ canDecide }) => !canDecide) === true;
   const explanation = explanationOf(act, result, pod, nameOf);
   const leader = pod === null ? null : leaderOf(pod);
-  const spans = isAboutSaving(act.asks, result, isQuorum) ? [] : spansOf(result, unit, leader);
+  const spans = isAboutSaving(act.asks, result, isQuorum)
+    ? []
+    : spansOf(result, unitWithTraffic(lab), nameOf);
   const mistake = mistakeOf(act, lab.lesson?.act?.question?.answers ?? []);
   return (
     <Wall isLong>
@@ -45,14 +51,23 @@ export function FailoverResult({
         >
           <InTurn lines={headline} />
         </h1>
-        <Seconds spans={isStuck ? [{ ms: result.downMs, words: "without a majority" }] : spans} />
+        {failovers.length > 0 ? (
+          <FailoverTimes failovers={failovers} nameOf={nameOf} />
+        ) : (
+          <Seconds spans={isStuck ? [{ ms: result.downMs, words: "without a majority" }] : spans} />
+        )}
         <div className="in-turn flex gap-20 portrait:flex-col" style={inTurn(3)}>
           {explanation ?? (result.lostBy.length > 0 && <Lost nameOf={nameOf} result={result} />)}
           <Expected lab={lab} act={act} isWide={explanation === null && result.lostBy.length === 0} />
         </div>
         {mistake !== null && <Mistake {...mistake} />}
       </main>
-      <ActFoot lab={lab} right={leader === null ? undefined : `${leader} leads now`} />
+      <ActFoot
+        lab={lab}
+        right={
+          [backgroundWords(result), leader && `${leader} leads now`].filter(Boolean).join(" ") || undefined
+        }
+      />
     </Wall>
   );
 }
@@ -61,11 +76,20 @@ const tones = ["border-outage", "border-muted/75", "border-outline/70", "border-
 
 type Span = { readonly ms: number; readonly words: string };
 
-/** Where the seconds went. Where nobody took over they all went into waiting for the one who leads again. */
-function spansOf(result: ActResult, unit: string, leader: string | null): readonly Span[] {
+/** Where the seconds went. Without a failover they all went into waiting. */
+function spansOf(result: ActResult, unit: string, nameOf: NameOf): readonly Span[] {
   const { downMs, phases } = result;
   if (downMs < 100) return [];
-  if (phases === null) return leader === null ? [] : [{ ms: downMs, words: `until ${leader} was back` }];
+  if (result.isStillDown) return [{ ms: downMs, words: "and nobody can write yet" }];
+  if (phases === null) {
+    const [gone, ...others] = result.gone ?? [];
+    const isBack =
+      gone !== undefined &&
+      others.length === 0 &&
+      result.leaderChanges === 0 &&
+      !result.missing?.includes(gone);
+    return [{ ms: downMs, words: isBack ? `until ${nameOf(gone)} was back` : "until writes resumed" }];
+  }
   const laterMs = foundLaterMs(result);
   return [
     { ms: phases.noticedMs, words: "noticed" },

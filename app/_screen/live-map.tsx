@@ -14,7 +14,7 @@ import { namesOf } from "../_site/names";
 import { HowToJoin } from "./joining";
 import { isGathering } from "./scene";
 import { ActFoot, Headline, Wall } from "./wall";
-import { countWord, riftHeadline, unitOf } from "./words";
+import { countWord, riftHeadline, unitWithTraffic, unreachableWords } from "./words";
 
 const room = { top: 5.6, right: 2.6, bottom: 3, left: 2.6 };
 /** So much is kept free of cities for the QR code, in heights of their names. */
@@ -30,7 +30,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const parts = pod.sides;
   const isTorn = parts.length > 0;
   const now = useTicking(pod.nowMs, isTorn);
-  const unit = unitOf(lab);
+  const unit = unitWithTraffic(lab);
   const sides = parts.map((side) => ({ ...side, figure: sideFigure(side, unit, pod) }));
   const apart = isTorn && pod.cutSinceMs !== null ? `, apart for ${clockTime(now - pod.cutSinceMs)}` : "";
   const isOpen = useLandscape() && isGathering(lab);
@@ -54,9 +54,13 @@ export function LiveMap({ lab, pod }: LiveProps) {
 }
 
 /** Without a lesson no result follows that would tell of it; null where nothing is lost. */
-export function lostWords({ lesson }: LabPicture, { figures: { lostWrites } }: PodPicture): string | null {
+export function lostWords(
+  { lesson }: LabPicture,
+  { figures: { lostWrites }, sites }: PodPicture,
+): string | null {
   if (lesson !== null || lostWrites === 0) return null;
-  return lostWrites === 1 ? "1 saved write is gone." : `${lostWrites} saved writes are gone.`;
+  const soFar = sites.some(({ isUnreachable }) => isUnreachable) ? " (provisional)" : "";
+  return `${lostWrites === 1 ? "1 saved write is" : `${lostWrites} saved writes are`} gone${soFar}.`;
 }
 
 export function calmHeadline(pod: PodPicture, cities: LabPicture["cities"] = []): string {
@@ -67,6 +71,8 @@ export function calmHeadline(pod: PodPicture, cities: LabPicture["cities"] = [])
     const by = Math.round(wrong.condition.skewMs / 1000);
     return `${namesOf(pod)(wrong.site)}’s clock is ${Math.abs(by)} s ${by > 0 ? "fast" : "slow"}.`;
   }
+  const unreachable = pod.sites.filter(({ isUnreachable }) => isUnreachable).map(({ city }) => city);
+  if (leader === null && unreachable.length > 0) return `${unreachableWords(unreachable)}.`;
   if (leader !== null) {
     if (pod.view.cluster.mode === "single") return `Everything is in ${leader}.`;
     if (isUnheard(pod)) return `${leader} leads. Its line is cut.`;
@@ -114,7 +120,9 @@ function isUnheard({ view, faults }: PodPicture): boolean {
 /** The city that leads alone; null where none does. */
 export function leaderOf(pod: PodPicture): string | null {
   const [leader, ...others] = leadersOf(pod);
-  return others.length > 0 ? null : (pod.sites.find(({ id }) => id === leader)?.city ?? null);
+  return others.length > 0
+    ? null
+    : (pod.sites.find(({ id, isUnreachable }) => id === leader && !isUnreachable)?.city ?? null);
 }
 
 /** The number that stands for a side: those that decide, why it cannot write, or what it has saved. */

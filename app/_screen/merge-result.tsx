@@ -1,4 +1,5 @@
 import { lostUnder, thingsIn, thingsOf } from "@/lib/history/act/merged";
+import { classResultOf } from "@/lib/lesson/class-result";
 import type { ActPicture, ActResult } from "@/lib/protocol/lab/lesson";
 import type { LabPicture } from "@/lib/protocol/lab/picture";
 import { cx } from "../_kit/cx";
@@ -16,6 +17,9 @@ export function MergeResult({ lab, act }: { readonly lab: LabPicture; readonly a
   const merges = act.result?.merges;
   if (act.result === null || merges == null) return null;
   const { cast, lww, crdt } = merges;
+  const result = classResultOf(act.result, act.does);
+  const rows = rowsOf(merges);
+  const widest = Math.max(...rows.map((row) => row.cast));
   // Where the act's own system lost nothing, last write wins is only what it is compared with.
   const isCompared = act.result.lostWrites === 0 && lww < cast;
   const kept = [
@@ -36,38 +40,53 @@ export function MergeResult({ lab, act }: { readonly lab: LabPicture; readonly a
         </h1>
         <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={inTurn(3)}>
           <Rule name="Last write wins" words={lwwWords(merges)}>
-            {merges.bySide.map((side, i) => (
-              <Votes key={side.name} {...side} widest={widest(merges)} tone={toneOf(i)} />
+            {rows.map((side, i) => (
+              <Votes key={side.name} {...side} widest={widest} tone={toneOf(i)} />
             ))}
           </Rule>
-          <Rule name="CRDT" words={`${merges.bySide.map((side) => side.cast).join(" and ")} make ${crdt}.`}>
-            {merges.bySide.map((side, i) => (
-              <Votes
-                key={side.name}
-                cast={side.cast}
-                kept={side.cast}
-                widest={widest(merges)}
-                tone={toneOf(i)}
-              />
+          <Rule name="CRDT" words={crdtWords(merges)}>
+            {rows.map((side, i) => (
+              <Votes key={side.name} cast={side.cast} kept={side.cast} widest={widest} tone={toneOf(i)} />
             ))}
           </Rule>
-          <Rule name="Siblings" words={`${merges.siblings.join(" or ")}? You must choose.`}>
-            {merges.siblings.map((count, i) => (
+          <Rule
+            name="Siblings"
+            words={`${merges.siblings.length > maxRows ? `${merges.siblings.length} totals.` : `${merges.siblings.join(" or ")}?`} You must choose.`}
+          >
+            {merges.siblings.slice(0, maxRows).map((count, i) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: one branch a side, in their order.
               <div key={i} className="rounded-[0.8rem] border-4 border-text p-1.25">
-                <Votes cast={count} kept={count} widest={widest(merges)} tone={toneOf(i)} isLow />
+                <Votes cast={count} kept={count} widest={widest} tone={toneOf(i)} isLow />
               </div>
             ))}
           </Rule>
         </section>
-        <Losers lab={lab} result={act.result} isMore={act.result.lostWrites > cast - lww} />
+        <Losers lab={lab} result={result} isMore={result.lostWrites > cast - lww} />
       </main>
-      <ActFoot lab={lab} right={lab.pods[0]?.sides.length ? undefined : "The network is whole again"} />
+      <ActFoot
+        lab={lab}
+        right={lab.pods[0]?.sides.length || act.result?.missing ? undefined : "The network is whole again"}
+      />
     </Wall>
   );
 }
 
-const widest = ({ bySide }: Merges) => Math.max(...bySide.map(({ cast }) => cast));
+const maxRows = 3;
+
+/** One row per side. Each offline phone is a side, so with many of them all but the largest share a row. */
+function rowsOf({ bySide, cast, lww }: Merges): Merges["bySide"] {
+  const voting = bySide.filter((side) => side.cast > 0);
+  if (voting.length <= maxRows) return voting;
+  const largest = voting.reduce((a, b) => (b.cast > a.cast ? b : a));
+  return [largest, { name: "The other sides", cast: cast - largest.cast, kept: lww - largest.kept }];
+}
+
+function crdtWords({ cast, crdt, siblings }: Merges): string {
+  if (crdt < cast) return `${cast - crdt} never reached another site.`;
+  return siblings.length > maxRows
+    ? `${siblings.length} sides add up to ${crdt}.`
+    : `${listed(siblings.map(String))} make ${crdt}.`;
+}
 
 function Kept({ count, of }: { readonly count: number; readonly of: number }) {
   return <span className={count < of ? "text-diverged" : ""}>{count}</span>;
@@ -224,7 +243,10 @@ export function OwnMerge({
           ))}
         </section>
       </main>
-      <ActFoot lab={lab} right={lab.pods[0]?.sides.length ? undefined : "The network is whole again"} />
+      <ActFoot
+        lab={lab}
+        right={lab.pods[0]?.sides.length || act.result?.missing ? undefined : "The network is whole again"}
+      />
     </Wall>
   );
 }

@@ -54,7 +54,10 @@ export function Outage(props: OutageProps) {
   const next = cities.find(
     ({ id, state }) => id === pod.view.primary && state !== "dead" && (isOver || id !== before),
   );
-  const isGone = leader?.state === "dead";
+  const isGone = pod.sites.some(
+    ({ id, status }) => id === before && (status === "dead" || status === "asleep"),
+  );
+  const isUnreachable = pod.sites.some((site) => site.id === before && site.isUnreachable);
   const noticedMs = useNoticed(isGone, props);
   const noticed = noticedMs === null ? "" : `Noticed after ${(noticedMs / 1000).toFixed(1)} s. `;
   const noMajority = noMajorityWords(pod);
@@ -66,7 +69,7 @@ export function Outage(props: OutageProps) {
     return {
       ...city,
       state: "dead",
-      label: `${city.name} ${isGone ? "is gone" : "is silent"}`,
+      label: `${city.name} ${isUnreachable ? "is unreachable" : isGone ? "is gone" : "is silent"}`,
       isNews: true,
     };
   });

@@ -1,10 +1,12 @@
 import { ownAnswer } from "@/lib/lesson/answers";
-import { type ActPicture, type ActResult, ledAfterMs } from "@/lib/protocol/lab/lesson";
+import { type ActPicture, type ActResult, ledAfterMs, type TimedFailover } from "@/lib/protocol/lab/lesson";
 import type { NameOf } from "../_site/names";
 import { failoverHeadline, listed, secondsWords } from "./words";
 
 type Told = {
   readonly unit: string;
+  /** For figures that include the background traffic. */
+  readonly unitOfAll?: string;
   readonly nameOf: NameOf;
   /** Where every city asks a few others, an act is about what these answer. */
   readonly isQuorum: boolean;
@@ -16,7 +18,7 @@ type Sentences = readonly [string, string];
 export function resultHeadline(
   { id, asks }: Pick<ActPicture, "id" | "asks">,
   result: ActResult,
-  { unit, nameOf, isQuorum }: Told,
+  { unit, unitOfAll = unit, nameOf, isQuorum }: Told,
 ): Sentences {
   const [cost, kept] = failoverHeadline(result, unit);
   const { fastClock, leaderChanges, sides = [] } = result;
@@ -28,6 +30,13 @@ export function resultHeadline(
   if (own !== null) return result.downMs < 100 ? [own, kept] : [cost, own];
   const whoSaved = sides.length === 0 ? null : sidesWords(sides);
   switch (asks) {
+    case "failoverMs":
+      return [
+        result.failover === undefined
+          ? "There was no failover."
+          : `Failover took ${failoverTime(result.failover)}.`,
+        kept,
+      ];
     case "failovers":
       return [leaderChanges === 0 ? "The leader stayed." : cost, kept];
     case "sidesThatSaved":
@@ -35,11 +44,14 @@ export function resultHeadline(
     case "staleShare":
       return [oldWords(result), whoSaved ?? saveWords(result)];
     case "answeredWithin1sShare":
-      return [atOnceWords(result, unit), isAboutSaving(asks, result, isQuorum) ? oldWords(result) : kept];
+      return [
+        atOnceWords(result, unitOfAll),
+        isAboutSaving(asks, result, isQuorum) ? oldWords(result) : kept,
+      ];
     case "customersWaitMs":
       return [cost, ledWords(result) ?? kept];
     case "refusedShare":
-      return [refusedWords(result, unit), kept];
+      return [refusedWords(result, unitOfAll), kept];
     default:
       return [cost, kept];
   }
@@ -48,6 +60,10 @@ export function resultHeadline(
 /** True where nobody was away, and all that an act shows is how long it takes to save something. */
 export function isAboutSaving(asks: ActPicture["asks"], result: ActResult, isQuorum: boolean): boolean {
   return asks === "answeredWithin1sShare" && (isQuorum || result.leaderChanges === 0);
+}
+
+export function failoverTime({ tookMs }: TimedFailover): string {
+  return tookMs < 950 ? `${Math.max(1, Math.round(tookMs))} ms` : `${(tookMs / 1000).toFixed(1)} s`;
 }
 
 function sidesWords(sides: NonNullable<ActResult["sides"]>): string {

@@ -1,4 +1,4 @@
-import type { ActPicture, ActResult, LessonPicture } from "@/lib/protocol/lab/lesson";
+import type { ActPicture, ActResult, HandStep, LessonPicture } from "@/lib/protocol/lab/lesson";
 import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
 
 type ActNow = NonNullable<LessonPicture["act"]>;
@@ -11,6 +11,8 @@ export type Scene =
   /** What the class's own function has made of both halves. */
   | { readonly show: "own-merge"; readonly act: ActPicture; readonly merged: Merged }
   | { readonly show: "question"; readonly act: ActNow; readonly pod: PodPicture | null }
+  /** A step waits for students. */
+  | { readonly show: "by-hand"; readonly step: HandStep; readonly pod: PodPicture }
   /** No write succeeds anywhere. */
   | { readonly show: "outage"; readonly pod: PodPicture; readonly outage: Outage }
   /** The same, where one city held everything. */
@@ -49,7 +51,12 @@ export function sceneOf(lab: LabPicture): Scene {
     if (act !== undefined && act.result !== null) return resultScene(act, lesson, pod);
   }
   if (pod === null) return { show: "lobby" };
-  return second === undefined ? liveScene(pod, lab) : { show: "pods", pods: working };
+  if (second !== undefined) return { show: "pods", pods: working };
+  const live = liveScene(pod, lab);
+  const { byHand } = lesson.act;
+  // A primary that goes offline stops the writes before the lab has noticed that the step is done.
+  const isOutage = "outage" in live && byHand?.do === "isolate";
+  return byHand === undefined || isOutage ? live : { show: "by-hand", step: byHand, pod };
 }
 
 /**

@@ -3,6 +3,8 @@ import { unreachable } from "@/lib/kernel/assert";
 import type { LabPicture } from "@/lib/protocol/lab/picture";
 import { later } from "../_kit/later";
 import { Narrator } from "../_kit/narrator";
+import { namesOfClass } from "../_site/names";
+import { ByHand, requestLines } from "./by-hand";
 import { FailoverResult } from "./failover-result";
 import { Door } from "./joining";
 import { calmHeadline, LiveMap } from "./live-map";
@@ -11,6 +13,7 @@ import { MergeResult, OwnMerge } from "./merge-result";
 import { Customers, Outage } from "./outage";
 import { Pods } from "./pods";
 import { Question } from "./question";
+import { Provisional, RejoinBar } from "./rejoin";
 import { type Scene, sceneOf } from "./scene";
 import { Systems } from "./systems";
 import { riftHeadline, systemsHeadline } from "./words";
@@ -28,9 +31,13 @@ type ScreenProps = {
 /** The projector: one headline at a time, true at that moment, and nothing to operate. */
 export function ScreenView({ lab, server, origin }: ScreenProps) {
   const scene = sceneOf(lab);
+  const missing = missingFrom(scene).map(namesOfClass(lab));
   return (
     <Door.Provider value={{ origin, code: lab.code }}>
-      <SceneView scene={scene} lab={lab} origin={origin} />
+      {missing.length === 0 && scene.show !== "by-hand" && <RejoinBar lab={lab} />}
+      <Provisional missing={missing}>
+        <SceneView scene={scene} lab={lab} origin={origin} />
+      </Provisional>
       {(server === "away" || lab.frozen) && (
         <p
           role="status"
@@ -46,12 +53,21 @@ export function ScreenView({ lab, server, origin }: ScreenProps) {
   );
 }
 
+/** The sites whose record the results on show still lack. */
+function missingFrom(scene: Scene): readonly string[] {
+  if (scene.show === "systems")
+    return [...new Set(scene.acts.flatMap(({ result }) => result?.missing ?? []))];
+  return "act" in scene && "result" in scene.act ? (scene.act.result?.missing ?? []) : [];
+}
+
 function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<ScreenProps, "lab" | "origin">) {
   switch (scene.show) {
     case "lobby":
       return <Lobby lab={lab} />;
     case "question":
       return <Question lab={lab} act={scene.act} pod={scene.pod} />;
+    case "by-hand":
+      return <ByHand lab={lab} step={scene.step} pod={scene.pod} />;
     case "merging":
       return <Merging lab={lab} act={scene.act} />;
     case "own-merge":
@@ -77,15 +93,17 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
 }
 
 /** What somebody hears who does not see the wall; results are read as they stand there. */
-function told(scene: Scene, { cities }: LabPicture): string {
+function told(scene: Scene, lab: LabPicture): string {
   switch (scene.show) {
+    case "by-hand":
+      return requestLines(scene.step, namesOfClass(lab)).join(" ");
     case "outage":
     case "customers":
       return scene.outage.firstOkMs === null ? "Nobody can write." : "Writes are saved again.";
     case "rift":
       return riftHeadline(scene.pod.sides);
     case "calm":
-      return calmHeadline(scene.pod, cities);
+      return calmHeadline(scene.pod, lab.cities);
     case "systems":
       return systemsHeadline(scene.acts);
     default:

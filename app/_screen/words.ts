@@ -1,5 +1,5 @@
 import { isServedAcross } from "@/lib/protocol/deciders";
-import type { ActPicture, ActResult } from "@/lib/protocol/lab/lesson";
+import type { ActPicture, ActResult, ActTask } from "@/lib/protocol/lab/lesson";
 import type { LabPicture } from "@/lib/protocol/lab/picture";
 import type { SeatSide } from "@/lib/protocol/lab/seat-picture";
 
@@ -13,9 +13,22 @@ export function counted(count: number, one: string, many = `${one}s`): string {
 }
 
 /** What a class saves in an act, as its wall counts it. */
-export function unitOf({ lesson }: Pick<LabPicture, "lesson">): "vote" | "booking" | "write" {
-  const does = lesson?.act?.task.do;
+export function unitOf({ lesson }: Pick<LabPicture, "lesson">): ReturnType<typeof unitOfTask> {
+  return unitOfTask(lesson?.act?.task.do);
+}
+
+export function unitOfTask(does: ActTask["do"] | undefined): "vote" | "booking" | "write" {
   return does === "vote" ? "vote" : does === "book" ? "booking" : "write";
+}
+
+/** The unit of figures that include the background traffic: those writes are no votes. */
+export function unitWithTraffic(lab: LabPicture): string {
+  return lab.pods.some(({ trafficPerSec }) => trafficPerSec > 0) ? "write" : unitOf(lab);
+}
+
+/** "Lima is unreachable", "5 cities are unreachable". */
+export function unreachableWords(names: readonly string[]): string {
+  return `${names.length > 2 ? `${names.length} cities` : listed(names)} ${names.length === 1 ? "is" : "are"} unreachable`;
 }
 
 /** Seconds as people read them from the last row: "4.2 seconds", and minutes above one. */
@@ -57,7 +70,11 @@ export function listed(words: readonly string[]): string {
 export function failoverHeadline(result: ActResult, unit: string): readonly [string, string] {
   const { lostWrites, unknownWrites = 0 } = result;
   const down = downWords(result);
-  if (lostWrites === 0 && unknownWrites === 0) return [down, `Every saved ${unit} is there.`];
+  if (lostWrites === 0 && unknownWrites === 0)
+    return [
+      down,
+      result.missing === undefined ? `Every saved ${unit} is there.` : `No ${unit} is lost so far.`,
+    ];
   if (lostWrites === 0) return [down, `The fate of ${counted(unknownWrites, `saved ${unit}`)} is unknown.`];
   const more = unknownWrites === 0 ? "" : `, ${unknownWrites} unknown`;
   return [down, `${counted(lostWrites, `saved ${unit}`)} ${lostWrites === 1 ? "is" : "are"} gone${more}.`];
@@ -97,6 +114,7 @@ const noticedMs = 1000;
 
 function downWords(result: ActResult): string {
   const { downMs, worstMs = downMs, leaderChanges = 0 } = result;
+  if (result.isStillDown && result.missing !== undefined) return `Still down after ${secondsWords(downMs)}.`;
   if (leaderChanges > 1) return `${countWord(leaderChanges)} new leaders.`;
   // Some cities were served all the time, and the people of another one were not.
   if (downMs < 100)

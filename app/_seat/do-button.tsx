@@ -1,5 +1,6 @@
 import type { ButtonHTMLAttributes, ReactNode } from "react";
 import { cx } from "../_kit/cx";
+import { useSettled } from "./past";
 
 const sizes = {
   /** As large as a thumb's reach: the task. It gives way on a small phone, down to 92 px. */
@@ -54,6 +55,30 @@ export function FooterButton({
 }) {
   return (
     <button type="button" onClick={onClick} className="-m-3 rounded-lg p-3">
+      {children}
+    </button>
+  );
+}
+
+/** A student who is still tapping Vote needs this long to notice that the page has changed. */
+const assistAfterMs = 1_500;
+
+/** The alternative for a student who cannot do a step by hand. */
+export function AssistButton({
+  children,
+  onClick,
+}: {
+  readonly children: string;
+  readonly onClick: () => void;
+}) {
+  const isReady = useSettled(children, assistAfterMs);
+  return (
+    <button
+      type="button"
+      disabled={!isReady}
+      onClick={onClick}
+      className="mt-3 min-h-16 w-full shrink-0 rounded-[1.375rem] border-2 border-text px-4 text-aside font-semibold disabled:opacity-45 short:min-h-13"
+    >
       {children}
     </button>
   );

@@ -24,7 +24,7 @@ export function heardLines(view: RunningSeat, { nameOf, cut, cutSince }: Hearing
     ({ op, outcome }) =>
       op.f !== "get" && !(isUp && outcome?.status === "fail" && outcome.error === "SITE_DOWN"),
   );
-  const isAway = view.server === "away";
+  const isAway = view.server === "away" && view.offline === null;
   // Above seats or goods to tap there is room for one line, and they show the other results themselves.
   const isGrid = view.act?.task.do === "book" || view.act?.task.do === "cart";
   const told = writes.slice(0, cut === null || isAway || isGrid ? 1 : 2).reverse();
@@ -55,7 +55,7 @@ const earlyLine: HeardLine = {
 
 const awayLine: HeardLine = {
   look: "unknown",
-  text: "The lab server is away",
+  text: "The lab server is unreachable",
   more: "This page connects again by itself.",
 };
 

@@ -13,7 +13,7 @@ export function Me({
   readonly city: ReactNode;
   /** Null where the whole phone says it already. */
   readonly mark: SiteState | null;
-  readonly note?: string | undefined;
+  readonly note?: ReactNode;
 }) {
   return (
     <>

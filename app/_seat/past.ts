@@ -13,16 +13,18 @@ export type Past = {
   readonly before: string | null;
   /** How the network was cut last, also after it has healed. */
   readonly sides: readonly SeatSide[];
+  readonly wasOffline: boolean;
 };
 
 /** The same object again where nothing is new. */
-export function pastOf(past: Past | null, { act, podPicture }: RunningSeat): Past {
+export function pastOf(past: Past | null, { act, podPicture, offline }: RunningSeat): Past {
   const of = `${act?.id} ${podPicture?.id}`;
-  const known = past?.of === of ? past : { of, leader: null, before: null, sides: [] };
+  const known = past?.of === of ? past : { of, leader: null, before: null, sides: [], wasOffline: false };
+  const wasOffline = known.wasOffline || offline !== null;
   const leader = podPicture?.view.primary ?? known.leader;
   const sides = podPicture === null || podPicture.sides.length === 0 ? known.sides : podPicture.sides;
-  if (leader === known.leader && sides === known.sides) return known;
-  return { of, leader, before: leader === known.leader ? known.before : known.leader, sides };
+  if (leader === known.leader && sides === known.sides && wasOffline === known.wasOffline) return known;
+  return { of, leader, before: leader === known.leader ? known.before : known.leader, sides, wasOffline };
 }
 
 /**
@@ -68,11 +70,11 @@ export function useBuzz(leads: boolean): void {
 const settledMs = 700;
 
 /** False while what `name` names has only just appeared under a finger that may still be tapping. */
-export function useSettled(name: string): boolean {
+export function useSettled(name: string, afterMs = settledMs): boolean {
   const [settled, setSettled] = useState("");
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(name), settledMs);
+    const timer = setTimeout(() => setSettled(name), afterMs);
     return () => clearTimeout(timer);
-  }, [name]);
+  }, [name, afterMs]);
   return settled === name;
 }

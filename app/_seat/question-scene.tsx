@@ -66,7 +66,7 @@ export function Answers({
           : "Nobody heard that."}
         <small className="block text-base font-normal text-muted">
           {isAway
-            ? "The lab server is away. This page connects again by itself."
+            ? "No connection to the lab. This page reconnects by itself."
             : isHeard
               ? "You can change it until it breaks."
               : "Try again."}

@@ -21,7 +21,8 @@ export function Down({
   readonly footer: ReactNode;
   readonly onRestart: () => void;
 }) {
-  const waits = !byHand && (view.act?.step === "break" || view.act?.step === "see");
+  const waits =
+    !byHand && view.act?.prompt !== "reconnect" && (view.act?.step === "break" || view.act?.step === "see");
   return (
     <Frame
       header={<Me city={view.city} mark="dead" />}

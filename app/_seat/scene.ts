@@ -4,6 +4,9 @@ import { type TwiceBooked, twiceBooked } from "./tasks/booked";
 
 /** The one thing that a student's page is about now. */
 export type Scene =
+  | "missed-act"
+  | "close-tab"
+  | "go-offline"
   | "down"
   | "paused"
   | "frozen"
@@ -26,11 +29,14 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   if (view.part === "site" && view.state === "crashed") return "down";
   if (view.part === "site" && view.state === "paused") return "paused";
   if (view.lab.frozen) return "frozen";
+  const prompt = view.act?.prompt;
+  if (prompt === "close-tab" || prompt === "go-offline") return prompt;
+  if (view.missedAct !== null) return "missed-act";
   if (view.picture?.lesson?.isOver === true) return "lesson-over";
   if (view.part === "waiting") return "lobby";
   const { act } = view;
   if (act !== null && act.step === "predict" && act.question !== null) return "question";
-  if (!isCalm(view)) return "task";
+  if (view.offline !== null || !isCalm(view)) return "task";
   if (unseenTwice(view, seen) !== null) return "booked-twice";
   return shownLosses(view, seen).length > 0 ? "lost" : "task";
 }

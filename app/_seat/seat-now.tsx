@@ -1,5 +1,5 @@
 "use client";
-import { useEffect, useState } from "react";
+import { useState } from "react";
 import { unreachable } from "@/lib/kernel/assert";
 import { sideInside } from "@/lib/protocol/words";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
@@ -9,15 +9,17 @@ import { DoButton, FooterButton } from "./do-button";
 import { Frame, Headline } from "./frame";
 import { Me, markOf } from "./me";
 import { usePast, useSettled } from "./past";
+import { PromptScene } from "./prompt-scene";
 import { Answers, QuestionTop } from "./question-scene";
 import { Down, LessonOver, Lobby, StandsStill } from "./quiet-scenes";
 import { type Seen, sceneOf, unseenLosses, unseenTwice } from "./scene";
 import { sideOf } from "./standing";
 import { FreeScene, TaskScene } from "./task-scene";
+import { usePreload } from "./use-preload";
 
 /** Nothing can be lost before the first write is saved, and a phone should get there soon. */
-const loadLostScene = async () => (await import("./lost/lost-scene")).LostScene;
-const LostScene = later(loadLostScene);
+const LostScene = later(async () => (await import("./lost/lost-scene")).LostScene);
+const MissedActScene = later(async () => (await import("./lost/lost-scene")).MissedActScene);
 /** Only a class that writes a merge loads what tries one. */
 const MergeScene = later(async () => (await import("./merge-scene")).MergeScene);
 
@@ -44,13 +46,24 @@ export function SeatNow({
   const footer = <FooterButton onClick={() => onDetails()}>Details</FooterButton>;
   const losses = unseenLosses(view, seen);
   const hide = () => see(losses.map(({ op }) => op));
-  const isInLesson = view.act !== null;
-  useEffect(() => {
-    // An act may end in losses: the page that tells of them is there then.
-    if (isInLesson) void loadLostScene();
-  }, [isInLesson]);
+  usePreload(LostScene);
 
   switch (scene) {
+    case "close-tab":
+    case "go-offline":
+      return <PromptScene prompt={scene} view={view} footer={footer} onAssist={seat.assist} />;
+    case "missed-act":
+      return (
+        view.missedAct && (
+          <MissedActScene
+            view={view}
+            act={view.missedAct}
+            nameOf={nameOf}
+            settled={settled}
+            onGoOn={seat.dismissMissedAct}
+          />
+        )
+      );
     case "down":
       return (
         <Down

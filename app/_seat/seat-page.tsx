@@ -13,6 +13,7 @@ import { namesOfClass } from "../_site/names";
 import { DoLink } from "./do-button";
 import { Frame, Headline, Say } from "./frame";
 import { SeatNow } from "./seat-now";
+import { usePreload } from "./use-preload";
 
 /**
  * Takes the seat that the page's address asks for; the fragment may name an old one. The engine and all it
@@ -134,6 +135,8 @@ const CustomerDetails = later(async () => (await import("./details/customer-deta
 /** A seat at work: one thing to do, and everything else one tap away. */
 function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningSeat }) {
   const details = useDetails();
+  usePreload(Details);
+  usePreload(CustomerDetails);
   const [crashedByHand, setCrashedByHand] = useState(false);
   const crashing = useMemo<Seat>(
     () => ({
@@ -151,11 +154,11 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
   }, [isDown]);
   const nameOf = namesOfClass(view.picture);
   const hasDetails = details.isOpen && view.part !== "waiting";
-  const asks = view.act?.step === "predict" && view.act.question !== null;
+  const asks = (view.act?.step === "predict" && view.act.question !== null) || view.act?.prompt != null;
   const wasAsked = useRef(asks);
   const { close } = details;
   useEffect(() => {
-    // A new question is for everybody, also for who is looking at something else.
+    // A new question or request must not stay hidden behind Details.
     if (asks && !wasAsked.current && hasDetails) close();
     wasAsked.current = asks;
   }, [asks, hasDetails, close]);

@@ -9,6 +9,7 @@ import { Frame, Headline, Say } from "./frame";
 import { Heard } from "./heard";
 import { heardLines } from "./heard-lines";
 import { Me, markOf } from "./me";
+import { comparisonOf, OfflineFor, OfflineTop, SavedHereOnly, savesOffline } from "./offline";
 import { beforeWords, type Past, useBuzz, useSince } from "./past";
 import { CutBanner, StandTop } from "./stand-top";
 import { cutOf, type Standing, standingOf, toneOf } from "./standing";
@@ -36,7 +37,7 @@ export function TaskScene({
   readonly footer: ReactNode;
 }) {
   const leads = view.part === "site" && view.engine.role === "primary";
-  const isEarly = isTooEarly(view);
+  const isEarly = view.offline === null && isTooEarly(view);
   const standing = standingIn(view, leads, isEarly);
   const cut = cutOf(standing);
   const cutSince = useSince(cut !== null);
@@ -44,27 +45,38 @@ export function TaskScene({
   useBuzz(standing.is === "leads");
   const { say, middle, beside } = taskParts(view, task, shown, past.sides, nameOf);
   const judged = judgedAnswer(view);
+  const { offline } = view;
+  const comparison = comparisonOf(view, task.key, past.wasOffline);
   // Neighbours on two sides of a cut compare their totals.
   const count =
     standing.is === "cut" && cut?.mine.canWrite && task.do === "vote" ? totalWords(shown.value) : null;
   return (
     <Frame
-      tone={toneOf(standing)}
+      tone={offline === null ? toneOf(standing) : "sand"}
       banner={<CutBanner standing={standing} />}
       header={
         <Me
           city={view.city}
-          mark={standing.is === "leads" ? null : markOf(view)}
-          note={podName(view) ?? (cut?.mine.cities.length === 1 ? undefined : cut?.mine.name)}
+          mark={standing.is === "leads" || offline !== null ? null : markOf(view)}
+          note={
+            offline === null ? (
+              (podName(view) ?? (cut?.mine.cities.length === 1 ? undefined : cut?.mine.name))
+            ) : (
+              <OfflineFor sinceMs={offline.sinceMs} />
+            )
+          }
         />
       }
       top={
-        standing.is === "plain" ? (
+        offline !== null ? (
+          <OfflineTop view={view} task={task} onAssist={seat.assist} />
+        ) : standing.is === "plain" ? (
           <>
             <Headline isOwn={task.ask !== ""} size={middle === undefined ? "auto" : "column"}>
               {task.ask || "Watch the big screen."}
             </Headline>
             {judged === null ? say !== null && !isEarly && <Say>{say}</Say> : <Say>{judged}</Say>}
+            {comparison !== null && <Say className={judged === null ? "" : "short:hidden"}>{comparison}</Say>}
           </>
         ) : (
           <>
@@ -86,7 +98,11 @@ export function TaskScene({
       beside={standing.is === "leads" ? undefined : beside}
       footer={footer}
     >
-      <Heard lines={heardLines(view, { nameOf, cut, cutSince })} />
+      {offline !== null && savesOffline(view, task) ? (
+        <SavedHereOnly saved={offline.saved} task={task} />
+      ) : (
+        <Heard lines={heardLines(view, { nameOf, cut, cutSince })} />
+      )}
       <fieldset disabled={isEarly} className="contents">
         {control ?? (
           <TaskControl
@@ -122,7 +138,9 @@ function judgedAnswer({ act, picture }: RunningSeat): ReactNode {
 }
 
 /** Before an act has begun nobody leads, and that is no outage. */
-function standingIn({ podPicture, site }: RunningSeat, leads: boolean, isEarly: boolean): Standing {
+function standingIn({ podPicture, site, offline }: RunningSeat, leads: boolean, isEarly: boolean): Standing {
+  // What an offline phone last heard of its cluster is out of date.
+  if (offline !== null) return { is: "plain" };
   const standing = standingOf(podPicture, site, leads);
   return isEarly && standing.is === "dark" ? { is: "plain" } : standing;
 }

@@ -28,7 +28,12 @@ const byRole: Record<Role, SiteState> = {
  * Which shape stands for a site. Who is gone is first of all gone; else the shape says who leads, also in a cut
  * network, where the sides are told apart by their ground.
  */
-export function siteStateOf({ role, status }: Pick<SitePicture, "role" | "status">): SiteState {
+export function siteStateOf({
+  role,
+  status,
+  isUnreachable,
+}: Pick<SitePicture, "role" | "status" | "isUnreachable">): SiteState {
+  if (isUnreachable) return "dead";
   const byStatus: Record<Status, SiteState> = {
     alive: byRole[role],
     partitioned: byRole[role],
@@ -42,7 +47,10 @@ export function siteStateOf({ role, status }: Pick<SitePicture, "role" | "status
 }
 
 /** The same for a site of a pod: who has a copy and no vote, or is no member at all, has a shape of its own. */
-export function siteStateIn(site: Pick<SitePicture, "id" | "role" | "status">, view: View): SiteState {
+export function siteStateIn(
+  site: Pick<SitePicture, "id" | "role" | "status" | "isUnreachable">,
+  view: View,
+): SiteState {
   const state = siteStateOf(site);
   if (state !== "replica") return state;
   if (!view.members.includes(site.id)) return "customer";
@@ -56,10 +64,10 @@ export function siteSentence(site: SitePicture, view: View): string {
 }
 
 /** The same without the city. */
-export function siteWords(site: Pick<SitePicture, "role" | "status" | "epoch">): string {
+export function siteWords(site: Pick<SitePicture, "role" | "status" | "epoch" | "isUnreachable">): string {
   if (site.status === "empty") return "nobody here yet";
   const matter = site.status === "alive" ? "" : `, ${site.status}`;
-  return `${site.role}, epoch ${site.epoch}${matter}`;
+  return `${site.role}, epoch ${site.epoch}${site.isUnreachable ? ", unreachable" : matter}`;
 }
 
 /** Colours of a state as classes; `ink` is for a glyph on top of it. */
@@ -84,6 +92,6 @@ export const stateWords: Record<SiteState, string> = {
   syncing: "catching up",
   suspect: "not heard from",
   diverged: "lost writes",
-  dead: "gone or asleep",
+  dead: "down or unreachable",
   empty: "free",
 };

@@ -1,3 +1,4 @@
+import { isDisruptive } from "@/lib/faults/all";
 import { unreachable } from "@/lib/kernel/assert";
 import type { Json } from "@/lib/kernel/json";
 import { presetWords } from "@/lib/lesson/system-words";
@@ -133,6 +134,7 @@ export function faultSentence(verb: string, raw: Json, nameOf: NameOf): string {
     pull: () => `Cable pulled: ${pair()}`,
     plug: () => `Cable plugged in: ${pair()}`,
     isolate: () => `${name("site")} is cut off from everything`,
+    reconnect: () => `${name("site")} is connected again`,
     heal: () => "The network is healed",
     link: () => `${pair()}: ${conditionWords(fields)}`,
     clock: () => `The clock of ${name("site")} ${clockWords(fields)}`,
@@ -144,6 +146,8 @@ export function faultSentence(verb: string, raw: Json, nameOf: NameOf): string {
     configure: () => configureWords(fields),
     reset: () => "All data and faults are reset",
   };
+  // The server gives a reason only for a connection that it lost, and then it does not know what happened.
+  if (isDisruptive(verb) && "reason" in fields) return `${name("site")} is unreachable`;
   return sentences[verb]?.() ?? `${verb} ${"site" in fields ? name("site") : ""}`.trim();
 }
 

@@ -1,13 +1,14 @@
 import { crash, pause, restart, resume } from "./crash";
 import type { Fault, FaultName } from "./fault";
 import { cut, heal, link, mend, plug, pull } from "./link";
-import { isolate, partition } from "./partition";
+import { isolate, partition, reconnect } from "./partition";
 import { apply, clock, disk } from "./site";
 
 /** Every verb that breaks or mends something. Whatever is wrong with a site is repaired in this order. */
 const faults: { readonly [Name in FaultName]: Fault<Name> } = {
   partition,
   isolate,
+  reconnect,
   cut,
   mend,
   pull,

@@ -6,7 +6,8 @@ import { type Fault, type NameOf, withSite } from "./fault";
 
 /** A site's process is killed; its disk is kept, or lost with it. */
 export const crash: Fault<"crash"> = {
-  means: "The site is gone, as if its tab were closed.",
+  means:
+    "The site stops without warning. With `graceful` a primary first releases its lease, as it does when its tab is closed.",
   ...{ does: "interrupts", inject: null },
   ahead: ({ site, disk }, who) => (disk === "lost" ? `Burn ${who(site)}’s disk` : `Crash ${who(site)}`),
   done: ({ site }, nameOf) => `${nameOf(site)} crashed`,

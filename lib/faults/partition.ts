@@ -2,7 +2,7 @@ import { linkCondition } from "../protocol/faults";
 import { type NodeId, outsiders, type SiteId } from "../protocol/ids";
 import { type Direction, type Fault, withLinks } from "./fault";
 import { withCut } from "./link";
-import { afterPartition } from "./sides";
+import { afterMend, afterPartition } from "./sides";
 
 /** The places by which a lesson names a whole side of a partition. */
 const sides: readonly (string | undefined)[] = ["$few", "$many"];
@@ -42,6 +42,19 @@ export const isolate: Fault<"isolate"> = {
   ahead: ({ site }, who) => `Cut off ${who(site)}`,
   done: ({ site }, nameOf) => `${nameOf(site)} cut off`,
   follows: (_, pod) => afterPartition(pod),
+};
+
+export const reconnect: Fault<"reconnect"> = {
+  means: "Undoes `isolate` for one site. Its links to sites that are still isolated stay cut.",
+  does: "repairs",
+  inject(faults, { site }, { sites }) {
+    const isolated = faults.isolated.filter((other) => other !== site);
+    const online = sites.filter((other) => !isolated.includes(other));
+    return withLinks({ ...faults, isolated }, around(site, online), { cut: false });
+  },
+  ahead: ({ site }, who) => `Reconnect ${who(site)}`,
+  done: ({ site }, nameOf) => `${nameOf(site)} reconnected`,
+  follows: (_, pod) => afterMend(pod),
 };
 
 /** Every direction between members of different groups. */

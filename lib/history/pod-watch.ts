@@ -6,12 +6,14 @@ import type { City } from "../scenario/cities";
 import { type ActFigures, actFiguresOf } from "./act/act-figures";
 import { type CityCounts, createByCity, isStudents } from "./act/by-city";
 import type { Saved } from "./act/by-side";
+import { createFailoverTimer } from "./act/failover-time";
 import { latestOfEach, lossesOf } from "./act/losses";
 import { createSteps } from "./act/phases";
 import { createReigns, type NewLeader, type Reigns } from "./act/reigns";
 import { createService } from "./act/service";
 import { createVotesUnderLww } from "./act/votes";
 import { createClientOps, type Ended } from "./operations";
+import { type Absences, createAbsences } from "./outages/absences";
 import { type Cut, createCuts } from "./outages/cuts";
 import { createOutages } from "./outages/outages";
 import { createWaits, homeOf } from "./outages/waits";
@@ -37,6 +39,7 @@ export type PodWatch = {
   readonly lastSavedMs: () => number | null;
   /** Null while the network is whole. */
   readonly cut: () => Cut | null;
+  readonly absences: Absences["all"];
   /** What each site says that it is, whether the coordinator hears it or not. */
   readonly roles: () => ReadonlyMap<string, Role>;
   /** Saved writes that are gone, with the reason of each. */
@@ -65,13 +68,15 @@ export type PodWatch = {
 export function createPodWatch(cities: readonly City[]): PodWatch {
   const roles = new Map<string, Role>();
   const reigns = createReigns();
-  let run = watchRun(cities, roles, reigns);
+  const absences = createAbsences();
+  let run = watchRun(cities, roles, reigns, absences.all);
   let view: TraceEvent | null = null;
   return {
     add(event) {
+      absences.add(event);
       if (event.kind === "view") view = event;
       if (event.kind === "fault" && event.verb === "reset") {
-        run = watchRun(cities, roles, reigns);
+        run = watchRun(cities, roles, reigns, absences.all);
         if (view !== null) run.add(view);
       } else run.add(event);
     },
@@ -82,6 +87,7 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
     outage: (nowMs) => run.outage(nowMs),
     lastSavedMs: () => run.lastSavedMs(),
     cut: () => run.cut(),
+    absences: absences.all,
     roles: () => roles,
     losses: (nowMs) => run.losses(nowMs),
     oldReads: () => run.oldReads(),
@@ -99,14 +105,20 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
 export const plumbing: ReadonlySet<TraceKind> = new Set(["send", "recv", "drop", "duplicate", "persist"]);
 
 /** Everything from one reset to the next. */
-function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Reigns): PodWatch {
+function watchRun(
+  cities: readonly City[],
+  roles: Map<string, Role>,
+  reigns: Reigns,
+  absences: Absences["all"],
+): PodWatch {
   const judge = createJudge();
   const meetings = createMeetings(judge.write);
   const tally = createTally();
   const ops = createClientOps();
   const service = createService();
   const sites = cities.map(({ id }) => id);
-  const cuts = createCuts(cities);
+  const cuts = createCuts(cities, absences);
+  const failoverTimer = createFailoverTimer();
   // Injected delays count as usual latency, so that a slow answer is no outage.
   const usualMs = () => Math.max(service.usualMs(), cuts.slowedMs());
   const outages = createOutages(ops.open, usualMs);
@@ -115,7 +127,19 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
   const votes = createVotesUnderLww();
   const staleReads = createStaleReads(judge.write, (op) => isLoss(judge.fateOf(op)), service.sinceMs);
   const unreported = createUnreportedWrites();
-  const parts = [unreported, judge, meetings, tally, outages, service, steps, cuts, votes, reigns];
+  const parts = [
+    unreported,
+    judge,
+    meetings,
+    tally,
+    outages,
+    service,
+    steps,
+    cuts,
+    votes,
+    reigns,
+    failoverTimer,
+  ];
   const saved = createRecent<string, Saved>(writesKept);
   const everybody = createByCity(lostWithCity, () => true);
   const students = createByCity(lostWithCity, isStudents);
@@ -216,6 +240,7 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
     outage: outages.latest,
     lastSavedMs: outages.lastSavedMs,
     cut: cuts.now,
+    absences,
     roles: () => roles,
     savedBy: everybody.savedBy,
     savedByStudents: students.savedBy,
@@ -232,6 +257,8 @@ function watchRun(cities: readonly City[], roles: Map<string, Role>, reigns: Rei
           ...{ saved: saved.entries, outage: outages.longest(nowMs), wait: waits.longest(nowMs) },
           ...{ lostBy: everybody.lostBy(), lostByStudents: students.lostBy() },
           losses: losses(nowMs, winnerOver),
+          savedByStudents: students.savedBy(),
+          failover: failoverTimer.first(reigns.changes()),
         },
         nowMs,
       );

@@ -27,16 +27,16 @@ export function promisedAnswers({ predict, expect }: Pick<Act, "predict" | "expe
 }
 
 /**
- * Which answer a class is told was true. An act that its teacher has cut short cannot refute its lesson: a server that
+ * Which answer a class is told was true. An act that teacher or students cut short cannot refute its lesson: a server that
  * was started again after two seconds does not show that "another takes over".
  */
 export function verdictOf(
   act: Pick<Act, "predict" | "expect">,
-  { step, hurried }: Pick<ActRun, "step" | "hurried">,
+  { step, hurried, isOffScript }: Pick<ActRun, "step" | "hurried" | "isOffScript">,
   measures: Measures,
 ): Pick<ActResult, "truth" | "isTooShort"> {
   const truth = act.predict && truthOf(act.predict, measures);
-  const isWhole = step === "explain" && hurried === null;
+  const isWhole = step === "explain" && hurried === null && !isOffScript;
   const isEarned = truth === null || isWhole || promisedAnswers(act).includes(truth);
   return isEarned ? { truth } : { truth: null, isTooShort: true };
 }

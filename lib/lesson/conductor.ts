@@ -2,6 +2,7 @@ import { unreachable } from "../kernel/assert";
 import { err, ok, type Result } from "../kernel/result";
 import { votersOf } from "../protocol/deciders";
 import type { ActStep } from "../protocol/lab/lesson";
+import { assisted } from "./by-hand";
 import { orderKeys } from "./deeds";
 import { formationOf } from "./formation";
 import type { Act, Lesson } from "./schema";
@@ -45,6 +46,8 @@ export function conduct(lesson: Lesson, state: LessonState, event: LessonEvent):
       return ok(quiet(answered(lesson, state, event)));
     case "left":
       return ok(quiet(forgotten(lesson, state, event.seat)));
+    case "assist":
+      return ok(assisted(lesson, state, event));
     case "tried":
       return ok(quiet(tried(lesson, state, event)));
     case "choose":
@@ -87,11 +90,17 @@ function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">):
       if (lesson.acts[run.index]?.task.do === "merge") return ok(quiet(to("explain")));
       return ok({ state: to("break", { lastMs: event.atMs }), commands: trafficOf(lesson, run.index) });
     case "break":
-      if (run.done > 0 && event.atMs - run.lastMs < tooSoonMs) return ok(quiet(state));
-      return ok(quiet(to("see", { hurried: run.done })));
+      if ((run.done > 0 || run.asking !== null) && event.atMs - run.lastMs < tooSoonMs)
+        return ok(quiet(state));
+      return ok(
+        quiet(to("see", { hurried: run.done, asking: run.asking && { ...run.asking, isOverdue: true } })),
+      );
     case "see": {
       const isHealed = lesson.acts[run.index]?.heal === true;
-      return ok({ state: to("explain", { hurried: run.done }), commands: isHealed ? [{ do: "heal" }] : [] });
+      return ok({
+        state: to("explain", { hurried: run.done, asking: null }),
+        commands: isHealed ? [{ do: "heal" }] : [],
+      });
     }
     case "explain":
       return begin(lesson, state, event, run.index + 1, "predict");
@@ -122,10 +131,11 @@ function begin(
   if (act === undefined) {
     return ok({ state: { ...state, run: null, isOver: true }, commands: [{ do: "disband" }] });
   }
+  const promoted = state.results[act.compareWith ?? ""]?.result?.failover?.to;
   const known = here.map((city) => ({
     ...city,
-    held: state.held[city.site] ?? 0,
-    led: state.led[city.site] ?? 0,
+    held: city.site === promoted ? -1 : (state.held[city.site] ?? 0),
+    led: city.site === promoted ? -1 : (state.led[city.site] ?? 0),
   }));
   const formed = formationOf({ ...act, cluster: clusterOf(lesson, state, act) }, known);
   if (!formed.ok) return formed;
@@ -136,6 +146,11 @@ function begin(
     sites: formation.sites.flatMap((site) => here.filter((city) => city.site === site)),
     ...{ done: 0, lastMs: atMs, savedBefore: {}, turnedAtMs: null },
     hurried: step === "see" ? 0 : null,
+    asking: null,
+    leader: null,
+    hasLeaderFailed: false,
+    sentAway: [],
+    isOffScript: false,
   };
   return ok({
     state: {
@@ -177,7 +192,7 @@ function answered(lesson: Lesson, state: LessonState, { seat, index }: LessonEve
     : state;
 }
 
-/** Whoever leaves before the break takes the answer along: nobody waits for them, and nobody counts them. */
+/** Replays a `left` event, so that a stored lesson keeps the prediction counts that its class saw. */
 function forgotten(lesson: Lesson, state: LessonState, seat: string): LessonState {
   const act = lesson.acts[state.run?.index ?? -1];
   const before = act === undefined ? undefined : state.answers[act.id];

@@ -1,5 +1,7 @@
 import type { SeatId } from "../protocol/ids";
-import type { ActPicture, LessonPicture, TeacherPicture } from "../protocol/lab/lesson";
+import type { ActPicture, HandStep, LessonPicture, TeacherPicture } from "../protocol/lab/lesson";
+import { promisedAnswers } from "./answers";
+import { offlineForMs } from "./by-hand";
 import { citiesIn } from "./formation";
 import { type Act, type Gate, type Lesson, languageOf } from "./schema";
 import type { ActRun, LessonState, Progress } from "./state";
@@ -45,8 +47,17 @@ export function lessonPicture(
             goesOnMs: goesOnMs(act, state, now),
             isForming: isForming(run, now.progress),
             waitingFor: waitingFor(act, run, now.progress),
+            ...handsOn(act, run),
           },
     isOver,
+  };
+}
+
+function handsOn(act: Act, { asking }: ActRun) {
+  const forMs = offlineForMs(act);
+  return {
+    ...(asking !== null && { byHand: { do: asking.do, sites: asking.sites, done: asking.done } }),
+    ...(forMs !== null && { offlineForMs: forMs }),
   };
 }
 
@@ -81,10 +92,23 @@ export function teacherPicture(lesson: Lesson, state: LessonState): Omit<Teacher
   };
 }
 
+const requests: Readonly<Record<HandStep["do"], string>> = {
+  crash: "If your phone tells you to close the tab, close it now. Everybody else, keep going.",
+  isolate: "If your phone tells you to go offline, turn off Wi-Fi and mobile data. Keep the page open.",
+  restart: "If you closed your tab, scan the code again. You get the same city and the same disk.",
+  heal: "If you are offline, reconnect now.",
+};
+
 function sayOf(act: Act, run: ActRun, { results }: LessonState): string {
   const measured = results[act.id];
-  if (run.step === "explain" && measured?.round === run.round && measured.result.isTooShort === true)
-    return "That was too short to tell who was right. Shall we play it again?";
+  const result = run.step === "explain" && measured?.round === run.round ? measured.result : null;
+  if (result?.isTooShort === true) return "That was too short to tell who was right. Shall we play it again?";
+  // The script's explanation describes the planned outcome, and must not be read out over another one.
+  if (result?.isStillDown === true && result.missing !== undefined)
+    return "Nobody can write yet: we are still waiting for a site to come back.";
+  if (result?.truth != null && result.system === undefined && !promisedAnswers(act).includes(result.truth))
+    return "This run turned out differently from the plan. Look at the figures: what did we do differently?";
+  if (run.asking !== null) return requests[run.asking.do];
   return untilWords(act, run) ?? act.say[toldOf(act, run)];
 }
 
@@ -107,6 +131,8 @@ function actPicture(act: Act, state: LessonState, isNow: boolean): ActPicture {
     ...{ id: act.id, title: act.title, minutes: act.minutes },
     system: (isShown ? measured.result.system?.words : undefined) ?? systemWords(act.cluster, act.runs),
     ...{ shows: act.result, asks: act.predict?.truth.metric ?? null },
+    does: act.task.do,
+    ...(act.compareWith !== undefined && { compareWith: act.compareWith }),
     result: isShown ? measured.result : null,
     expected: isTold ? countsOf(act, state) : null,
     ...(whyNot !== null && { whyNot }),
@@ -124,7 +150,7 @@ function reasonsIn({ predict }: Act, truth: number | null): string[] | null {
   return whyNot.map((why, answer) => (answer === truth ? "" : why));
 }
 
-function countsOf({ id, predict }: Act, { answers }: LessonState): number[] {
+export function countsOf({ id, predict }: Act, { answers }: LessonState): number[] {
   const given = Object.values(answers[id] ?? {});
   return (predict?.answers ?? []).map((_, index) => given.filter((each) => each === index).length);
 }
@@ -137,6 +163,7 @@ function isForming({ pod }: ActRun, progress: Progress | null): boolean {
 function waitingFor(act: Act, run: ActRun, progress: Progress | null): string | null {
   if (progress === null || run.step === "predict" || run.step === "explain") return null;
   if (isForming(run, progress)) return "The cities are getting to know each other.";
+  if (run.asking !== null) return `${run.asking.done.length} of ${run.asking.sites.length} done.`;
   const gate = act.break[run.done]?.when;
   return gate === undefined || isOutOfReach(gate, run) ? null : gateWords(gate, savedSince(run, progress));
 }

@@ -135,7 +135,7 @@ function monitorsOf(sites: readonly PlacedSite[], { mode, failover, monitors }: 
 
 /** The verbs that a line of an act comes to, one for each city that it is about. */
 export function performed(line: BreakVerb, places: Places): readonly Verb[] {
-  const { afterMs: _, when: __, ...verb } = line;
+  const { afterMs: _, when: __, byHand: ___, ...verb } = line;
   return spread(verb as PlacedVerb, places) as readonly Verb[];
 }
 

@@ -34,7 +34,12 @@ function lessonFrom(value: unknown): Result<Lesson, Problem> {
   if (!parsed.success) return err(problemOf(parsed.error));
   const { acts } = parsed.data;
   for (const [i, act] of acts.entries()) {
-    const problem = twice(acts, i) ?? clusterProblem(act) ?? truthProblem(act) ?? functionProblem(acts, i);
+    const problem =
+      twice(acts, i) ??
+      clusterProblem(act) ??
+      truthProblem(act) ??
+      byHandProblem(act) ??
+      functionProblem(acts, i);
     if (problem !== null) {
       return err({ path: jsonPath(["acts", i]) + problem.path.slice(1), expected: problem.expected });
     }
@@ -45,6 +50,15 @@ function lessonFrom(value: unknown): Result<Lesson, Problem> {
 function twice(acts: readonly Act[], i: number): Problem | null {
   const isFirst = acts.findIndex(({ id }) => id === acts[i]?.id) === i;
   return isFirst ? null : { path: "$.id", expected: "expected an id that no act before has" };
+}
+
+function byHandProblem(act: Act): Problem | null {
+  const at = act.break.findIndex(
+    (line) => line.byHand !== undefined && line.do === "crash" && line.disk === "lost",
+  );
+  return at === -1
+    ? null
+    : { path: `$.break[${at}].disk`, expected: "expected kept with byHand: a closed tab keeps its disk" };
 }
 
 /** What a class can write a merge for, and where one can run. */

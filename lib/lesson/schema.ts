@@ -1,7 +1,7 @@
 import * as z from "zod/mini";
 import { clusterPatchSchema, clusterSchema } from "../protocol/cluster";
 import { type NodeId, nodeIdSchema, siteIdSchema } from "../protocol/ids";
-import { actTaskSchema } from "../protocol/lab/lesson";
+import { actTaskSchema, type HandStep } from "../protocol/lab/lesson";
 import { measureNames } from "../protocol/lab/measures";
 import { limits } from "../protocol/limits";
 import { type Verb, verbSchema } from "../protocol/verb";
@@ -59,7 +59,24 @@ const gateSchema = z.strictObject({
 });
 export type Gate = z.infer<typeof gateSchema>;
 
-export type BreakVerb = PlacedVerb & { readonly afterMs: number; readonly when?: Gate | undefined };
+/** The students concerned are asked to do it; after `withinMs` the lab does it for those who have not. */
+const byHandSchema = z.strictObject({ withinMs: waitMs });
+
+export function canBeByHand(verb: string | undefined): verb is HandStep["do"] {
+  return verb === "crash" || verb === "restart" || verb === "isolate" || verb === "heal";
+}
+
+export type BreakVerb = PlacedVerb & {
+  readonly afterMs: number;
+  readonly when?: Gate | undefined;
+  readonly byHand?: z.infer<typeof byHandSchema> | undefined;
+};
+
+export function isByHand(
+  line: BreakVerb,
+): line is BreakVerb & { readonly do: HandStep["do"]; readonly byHand: object } {
+  return line.byHand !== undefined && canBeByHand(line.do);
+}
 
 const node = z.union([placeSchema, nodeIdSchema]);
 const site = z.union([placeSchema, siteIdSchema]);
@@ -76,6 +93,7 @@ const [first, ...others] = verbSchema.def.options.map((option) => {
   return z.extend(option, {
     afterMs: z._default(waitMs, 0),
     when: z.optional(gateSchema),
+    ...(canBeByHand(option.shape.do.def.values[0]) && { byHand: z.optional(byHandSchema) }),
     ...Object.fromEntries(placed),
     ...own,
   });
@@ -123,6 +141,8 @@ const actSchema = z.strictObject({
   }),
   /** The act before this one whose functions its class has written: one of them merges what this act's task is about. */
   runs: z.optional(id),
+  /** An earlier act. The site that it promoted starts as primary, and the result shows both failover times. */
+  compareWith: z.optional(id),
   traffic: z._default(
     z.nullable(z.strictObject({ ratePerSec: z.number().check(z.gte(0), z.lte(200)) })),
     null,

@@ -1,10 +1,11 @@
 import * as z from "zod/mini";
-import { seatIdSchema, siteIdSchema } from "../protocol/ids";
+import { type SiteId, seatIdSchema, siteIdSchema } from "../protocol/ids";
 import {
   type ActResult,
   type ActStep,
   actResultSchema,
   actStepSchema,
+  type HandStep,
   type Tried,
   triedSchema,
 } from "../protocol/lab/lesson";
@@ -28,6 +29,17 @@ const progressSchema = z.object({
   isReady: z.boolean(),
   /** Writes saved since the pod began, by the city that made them. */
   savedBy: z.record(z.string(), count),
+  /** Absent in the simulator and in logs of format 2, where no student causes a fault. */
+  failed: z.optional(
+    z.object({
+      /** Its tab is closed, asleep or offline. */
+      unreachable: z.array(siteIdSchema),
+      /** Its tab is open, but its engine was stopped. */
+      crashed: z.array(siteIdSchema),
+      /** Cut off by an injected fault. */
+      isolated: z.array(siteIdSchema),
+    }),
+  ),
 });
 export type Progress = z.infer<typeof progressSchema>;
 
@@ -44,7 +56,10 @@ export const lessonEventSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("act"), atMs, here, id: z.string(), step: actStepSchema }),
   z.object({ type: z.literal("tick"), atMs, progress: progressSchema }),
   z.object({ type: z.literal("answer"), seat: seatIdSchema, index: count }),
+  /** Withdraws a seat's prediction. Only in logs of format 2 and earlier. */
   z.object({ type: z.literal("left"), seat: seatIdSchema }),
+  /** A student asks the lab to carry out a `byHand` step for them. */
+  z.object({ type: z.literal("assist"), site: siteIdSchema, do: z.string() }),
   /** A city has tried a function on all accidents. */
   z.object({ type: z.literal("tried"), seat: seatIdSchema, act: z.string(), tried: triedSchema }),
   /** The function that the class runs: the teacher's choice. */
@@ -80,6 +95,16 @@ export type ActRun = {
   readonly savedBefore: Readonly<Record<string, number>>;
   /** When the step began by itself: a Next pressed at that moment was meant for the step before. */
   readonly turnedAtMs: number | null;
+  /** The step that students are being asked to carry out, since `lastMs`. */
+  readonly asking: (HandStep & { readonly isOverdue: boolean }) | null;
+  /** The site that `$leader` will name. It follows failovers, but stays with a primary that fails before its turn. */
+  readonly leader: SiteId | null;
+  /** That primary has failed already, which counts as the step that would have failed it. */
+  readonly hasLeaderFailed: boolean;
+  /** Sites that are away because the act asked for it. */
+  readonly sentAway: readonly SiteId[];
+  /** Students failed or restored a site at another time than the act planned. */
+  readonly isOffScript: boolean;
 };
 
 type Measured = { readonly round: number; readonly result: ActResult };
@@ -128,6 +153,8 @@ export type LessonCommand =
   /** The world's clients of that pod. */
   | { readonly do: "traffic"; readonly ratePerSec: number; readonly keys: readonly string[] }
   | { readonly do: "perform"; readonly verb: Verb }
+  /** A student has carried out a step: the trace should say that the fault was intended. */
+  | { readonly do: "note"; readonly verb: HandStep["do"]; readonly site: SiteId }
   /** Everything that is broken: network, clocks, disks, pauses and crashed cities. */
   | { readonly do: "heal" }
   /** Back to the lobby: no pod is left. */

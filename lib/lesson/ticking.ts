@@ -1,6 +1,7 @@
+import { deadlineOf, failsLeader, keepAsking, type RunTurn, startAsking, trackLeader } from "./by-hand";
 import { citiesIn } from "./formation";
 import { performed, placesOf } from "./places";
-import type { Act, BreakVerb, Gate, Lesson } from "./schema";
+import { type Act, type BreakVerb, type Gate, isByHand, type Lesson } from "./schema";
 import type { ActRun, LessonCommand, LessonEventOf, LessonState, LessonTurn, Progress } from "./state";
 
 /** How long a break waits for a pod that does not begin to work. */
@@ -19,12 +20,14 @@ export function ticked(
   const act = lesson.acts[before?.index ?? -1];
   const idle = { state, commands: [] };
   if (before === null || act === undefined || stoppedAtMs !== null) return idle;
-  if (before.step === "predict" || before.step === "explain") return idle;
-  const run = awaited(before, atMs, progress);
+  if (before.step === "explain") return idle;
+  const tracked = trackLeader(act, before, progress);
+  const run = before.step === "predict" ? tracked : awaited(tracked, atMs, progress);
   if (run.pod !== "at-work") return run === before ? idle : { state: { ...state, run }, commands: [] };
   const broken = breaking(act, run, atMs, progress);
   const isAll = broken.run.done === act.break.length;
-  const isPlayed = state.played[act.id] === run.round || (!isAll && broken.run.done === 0);
+  const isPlayed =
+    state.played[act.id] === run.round || (!isAll && broken.run.done === 0 && broken.run.asking === null);
   const played = isPlayed ? state.played : { ...state.played, [act.id]: run.round };
   const to = (step: ActRun["step"]): LessonState => ({
     ...{ ...state, played },
@@ -32,7 +35,10 @@ export function ticked(
   });
   if (isAll && run.step === "break") return { state: to("see"), commands: broken.commands };
   if (isAll && run.step === "see" && atMs - Math.max(run.sinceMs, broken.run.lastMs) >= act.seeMs) {
-    return { state: to("explain"), commands: act.heal ? [{ do: "heal" }] : [] };
+    return {
+      state: to("explain"),
+      commands: act.heal ? [...broken.commands, { do: "heal" }] : broken.commands,
+    };
   }
   return broken.run === before && isPlayed
     ? idle
@@ -42,32 +48,55 @@ export function ticked(
 /** The timers of an act start once its pod can save writes: the wait for its cities does not count. */
 function awaited(run: ActRun, atMs: number, { isReady }: Progress): ActRun {
   if (run.pod === "at-work") return run;
-  if (isReady || atMs - run.lastMs >= readyByMs)
+  if (isReady || run.hasLeaderFailed || atMs - run.lastMs >= readyByMs)
     return { ...run, pod: "at-work", lastMs: run.pod === "awaited" ? atMs : run.lastMs };
   return run.pod === "awaited" ? run : { ...run, pod: "awaited" };
 }
 
-/** Performs every line that is due. */
-function breaking(
-  act: Act,
-  start: ActRun,
-  atMs: number,
-  progress: Progress,
-): { readonly run: ActRun; readonly commands: readonly LessonCommand[] } {
+/** Performs every line that is due, up to one that waits for students. */
+function breaking(act: Act, start: ActRun, atMs: number, progress: Progress): RunTurn {
   let run = start;
   const commands: LessonCommand[] = [];
+  function take(turn: RunTurn): void {
+    run = turn.run;
+    commands.push(...turn.commands);
+  }
   for (const line of act.break.slice(start.done)) {
-    if (run.done !== run.hurried && !isDue(line, run, atMs, progress)) break;
-    const places =
-      run.places ??
-      placesOf(run.sites, {
-        ...{ leader: progress.leader, leaderIn: act.leader, cluster: run.formation.cluster },
-        chance: `${act.id} ${run.round}`,
-      });
-    commands.push(...performed(line, places).map((verb): LessonCommand => ({ do: "perform", verb })));
-    run = { ...run, places, done: run.done + 1, lastMs: atMs, savedBefore: progress.savedBy };
+    if (run.asking === null) {
+      if (run.done !== run.hurried && !isDoneEarly(line, run) && !isDue(line, run, atMs, progress)) break;
+      take(beginLine(act, line, { ...run, lastMs: atMs }, progress));
+    }
+    take(keepAsking(line, run, atMs, progress));
+    if (run.asking !== null) break;
+    run = { ...run, done: run.done + 1, lastMs: atMs, savedBefore: progress.savedBy };
   }
   return { run, commands };
+}
+
+/** A student cannot lose a disk by closing a tab, so that step is still performed. */
+function isDoneEarly(line: BreakVerb, { hasLeaderFailed }: ActRun): boolean {
+  return hasLeaderFailed && failsLeader(line) && !(line.do === "crash" && line.disk === "lost");
+}
+
+function beginLine(act: Act, line: BreakVerb, before: ActRun, progress: Progress): RunTurn {
+  const places =
+    before.places ??
+    placesOf(before.sites, {
+      leader: before.leader ?? progress.leader,
+      leaderIn: act.leader,
+      cluster: before.formation.cluster,
+      chance: `${act.id} ${before.round}`,
+    });
+  const run = { ...before, places, hasLeaderFailed: before.hasLeaderFailed && !failsLeader(line) };
+  if (isDoneEarly(line, before)) {
+    const verb = line.do === "isolate" ? "isolate" : "crash";
+    return {
+      run: { ...run, sentAway: [...run.sentAway, ...places.$leader] },
+      commands: places.$leader.map((site) => ({ do: "note", verb, site })),
+    };
+  }
+  if (isByHand(line)) return startAsking(line, run, places, progress);
+  return { run, commands: performed(line, places).map((verb) => ({ do: "perform", verb })) };
 }
 
 function isDue({ afterMs, when }: BreakVerb, run: ActRun, atMs: number, progress: Progress): boolean {
@@ -83,6 +112,7 @@ export function goesOnAt(act: Act, run: ActRun, progress: Progress): number | nu
   if (run.step === "predict" || run.step === "explain" || run.pod !== "at-work") return null;
   const line = act.break[run.done];
   if (line === undefined) return Math.max(run.sinceMs, run.lastMs) + act.seeMs;
+  if (run.asking !== null) return deadlineOf(line, run);
   const { afterMs, when } = line;
   const waitMs = when !== undefined && isOutOfReach(when, run) ? Math.max(afterMs, when.byMs) : afterMs;
   const atMs = run.lastMs + waitMs;

@@ -1,6 +1,7 @@
-import { faultOf, isFault } from "../faults/all";
+import { faultOf, isDisruptive, isFault } from "../faults/all";
 import { unreachable } from "../kernel/assert";
-import type { Act, BreakVerb, Lesson, PlacedVerb } from "./schema";
+import type { HandStep } from "../protocol/lab/lesson";
+import { type Act, type BreakVerb, isByHand, type Lesson, type PlacedVerb } from "./schema";
 import type { ActRun, LessonState } from "./state";
 
 /** What Next does now, in words for the teacher. */
@@ -12,6 +13,8 @@ export function nextWords(lesson: Lesson, { run, isOver }: Pick<LessonState, "ru
       if (act.task.do === "merge") return "Show what it takes";
       return act.predict === null ? "Begin" : "Close the question, and begin";
     case "break":
+      if (run.asking !== null)
+        return isDisruptive(run.asking.do) ? "Do it for them" : "Stop waiting for them";
       return breakWords(act, run.done) ?? "Watch";
     case "see":
       return act.heal && act.break.length > 0 ? "Heal, and show what happened" : "Show what happened";
@@ -63,7 +66,16 @@ function inAMoment(line: BreakVerb): string {
   return `In a moment we ${words.charAt(0).toLowerCase()}${words.slice(1)}.`;
 }
 
+const requests: Readonly<Record<HandStep["do"], string>> = {
+  crash: "close the tab",
+  restart: "reopen the tab",
+  isolate: "go offline",
+  heal: "reconnect",
+};
+
 function lineWords(line: BreakVerb): string {
+  if (isByHand(line))
+    return `Ask ${"site" in line ? whoIsAsked(line.site) : "everybody"} to ${requests[line.do]}`;
   if (isFault(line)) return faultOf(line.do).ahead(line, who);
   switch (line.do) {
     case "promote":
@@ -80,6 +92,11 @@ function lineWords(line: BreakVerb): string {
     default:
       return unreachable(line);
   }
+}
+
+function whoIsAsked(place: string): string {
+  if (place === "$leader") return "the primary";
+  return place === "$few" || place === "$many" ? "half the class" : who(place);
 }
 
 /** Who a place is, in a sentence. */
@@ -112,7 +129,9 @@ export function accidentWords(verb: PlacedVerb): AccidentWords {
       return isOne ? told(only[0], "is cut off") : { subject: "the room", happens: "is cut in two" };
     }
     case "isolate":
-      return told(verb.site, "is cut off");
+      return told(verb.site, "goes offline");
+    case "reconnect":
+      return told(verb.site, "reconnects");
     case "crash":
       return told(verb.site, verb.disk === "lost" ? "burns, disk and all" : "dies");
     case "restart":
@@ -155,7 +174,7 @@ function told(place: string | undefined, happens: string): AccidentWords {
   return { subject: who(place), happens: place === "$replicas" ? plural(happens) : happens };
 }
 
-const plurals: Readonly<Record<string, string>> = { is: "are", gets: "get" };
+const plurals: Readonly<Record<string, string>> = { is: "are", gets: "get", goes: "go" };
 
 /** "is cut off" of several: "are cut off"; "dies": "die". */
 function plural(happens: string): string {
@@ -172,6 +191,8 @@ export const usualAccidents: readonly PlacedVerb[] = [
   { do: "restart", site: "$leader" },
   { do: "resume", site: "$leader" },
   { do: "partition", groups: [["$few"]] },
+  { do: "isolate", site: "$leader" },
+  { do: "isolate", site: "$few" },
   { do: "crash", site: "$random", disk: "kept" },
   { do: "clock", site: "$random", skewMs: 5000 },
   { do: "disk", site: "$replicas", delayMs: 1500 },

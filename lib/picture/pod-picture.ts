@@ -38,6 +38,10 @@ export type PodNow = {
   readonly isRouted: boolean;
   /** Sites whose engine runs and can be reached from outside the pod's own network. */
   readonly running: ReadonlySet<SiteId>;
+  /** Sites whose tabs the lab server cannot reach. A simulated pod has none. */
+  readonly unreachable?: readonly SiteId[];
+  /** The act sends students offline. A site that the lab isolates for its student is shown like one that is offline. */
+  readonly isHandsOn?: boolean;
   /** What the connected seats last said of themselves. */
   readonly reports: ReadonlyMap<SiteId, SeatReport>;
   readonly lastSavedMs: number | null;
@@ -61,6 +65,10 @@ export function pictureOf(sources: PictureSources): PodPicture {
   const sites = cities.map(({ id }) => id);
   const live = sites.filter((site) => reports.has(site));
   const apart = partitionedSites(view.primary, faults, live);
+  const offline = sources.isHandsOn === true ? faults.isolated : [];
+  const unreachable = [...offline, ...(sources.unreachable ?? [])];
+  const sides =
+    sources.cut?.sides.filter((side) => !side.sites.every((site) => offline.includes(site))) ?? [];
   const beliefs = new Map(coordinator.sites.map((belief) => [belief.site, belief]));
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? "somebody";
   return {
@@ -72,9 +80,10 @@ export function pictureOf(sources: PictureSources): PodPicture {
       const belief = beliefs.get(site) ?? null;
       const report = reports.get(site) ?? null;
       const isCutOff = apart.has(site) || isSevered(faults, site, "coordinator");
-      const isWorking = running.has(site) && !siteCondition(faults, site).paused;
+      const isWorking = running.has(site) && !siteCondition(faults, site).paused && !offline.includes(site);
       const status = statusOf({ isHeld: held.has(site), belief, report, isCutOff, isWorking });
-      return sitePicture(city, belief, report, status);
+      const picture = sitePicture(city, belief, report, status);
+      return unreachable.includes(site) ? { ...picture, isUnreachable: true } : picture;
     }),
     links: linksOf(reports),
     faults,
@@ -84,7 +93,7 @@ export function pictureOf(sources: PictureSources): PodPicture {
     outage: sources.outage,
     figures: sources.figures,
     conflicts: sources.meetings.map((meeting) => conflictPicture(meeting, nameOf)),
-    sides: sources.cut === null ? [] : sidePictures(sources.cut.sides, sidesFrom(sources)),
+    sides: sides.length === 0 ? [] : sidePictures(sides, sidesFrom(sources)),
     cutSinceMs: sources.cut?.sinceMs ?? null,
     nowMs: sources.nowMs,
   };
@@ -99,12 +108,13 @@ export function whyNobodyWrites(sources: PodNow): string | null {
   return sides.map(({ name, why }) => (name === "" ? `${why}` : `${name}: ${why}`)).join("; ");
 }
 
-/** Whether a whole pod is at work: every site is heard and has told of itself, and wherever a write belongs it is saved. */
+/** Whether a whole pod is at work: every reachable site is heard and has reported, and wherever a write belongs it is saved. */
 export function isAtWork(sources: PodNow): boolean {
   const { coordinator, reports } = sources;
   const isAlive = (site: SiteId) =>
     coordinator.sites.some((belief) => belief.site === site && belief.status === "alive");
-  if (!sources.cities.every(({ id }) => isAlive(id) && reports.has(id))) return false;
+  const expected = sources.cities.filter(({ id }) => !sources.unreachable?.includes(id));
+  if (!expected.every(({ id }) => isAlive(id) && reports.has(id))) return false;
   return everySiteWrites(coordinator.view.cluster.mode)
     ? [...reports.values()].every(({ cannotWrite }) => cannotWrite === null)
     : whyNobodyWrites(sources) === null;

@@ -153,6 +153,13 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     holds: z.optional(z.record(z.string(), z.int())),
     /** A seed's, beside `holds`: the generation that begins with just those writes. */
     begins: z.optional(z.int()),
+    /** From the coordinator: a student carried out this step of the lesson, so the fault was intended. */
+    byHand: z.optional(z.object({ verb: z.string(), site: siteIdSchema })),
+    /**
+     * From the coordinator: `site` returned after its act had ended. Its writes that reached no site other than those
+     * `missing` at the end can never replicate, and are lost.
+     */
+    stranded: z.optional(z.object({ site: siteIdSchema, missing: z.array(siteIdSchema) })),
   }),
 ]);
 const stampSchema = z.object(stamp);

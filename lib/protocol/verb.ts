@@ -23,6 +23,8 @@ export const verbSchema = z.discriminatedUnion("do", [
     do: z.literal("crash"),
     site: siteIdSchema,
     disk: z._default(z.enum(["kept", "lost"]), "kept"),
+    /** A primary releases its lease first, as it does when its tab is closed. */
+    graceful: z.optional(z.boolean()),
   }),
   z.strictObject({ do: z.literal("restart"), site: siteIdSchema }),
   z.strictObject({
@@ -50,6 +52,7 @@ export const verbSchema = z.discriminatedUnion("do", [
   z.strictObject({ do: z.literal("pull"), from: nodeIdSchema, to: nodeIdSchema }),
   z.strictObject({ do: z.literal("plug"), from: nodeIdSchema, to: nodeIdSchema }),
   z.strictObject({ do: z.literal("isolate"), site: siteIdSchema }),
+  z.strictObject({ do: z.literal("reconnect"), site: siteIdSchema }),
   z.strictObject({ do: z.literal("heal") }),
   z.strictObject({
     do: z.literal("link"),

@@ -23,12 +23,12 @@ type RecorderOptions = ShippingOptions & {
   readonly site: SiteId;
   /** Its place in the pod. */
   readonly index: number;
-  /** Number of the first event: one more than what the server holds of this site. */
+  /** Number of the first event: one more than what the server and `unsent` hold of this site. */
   readonly firstE: number;
   /** The observer's clock and its error bound, and the site's own (skewed) wall clock. */
   readonly time: () => { readonly atMs: number; readonly errMs: number; readonly wallMs: number };
   /** Called for each event as it is recorded. Its `vc` is empty: only the server knows the names that a row stands for. */
-  readonly onEvent: (event: TraceEvent) => void;
+  readonly onEvent: (event: TraceEvent, row: string) => void;
   /** An event was not recorded: too many link events, or nobody took the trace for too long. */
   readonly onSkipped: (name: "TRACE_RATE" | "TRACE_FULL") => void;
 };
@@ -90,7 +90,7 @@ export function createRecorder(options: RecorderOptions): Recorder {
     };
     rowText ??= String(row);
     shipping.add(event, rowText);
-    options.onEvent(event);
+    options.onEvent(event, rowText);
     if (isCompletion(event) && event.id.startsWith(`${site}.`)) shipping.hurry();
   }
 
@@ -101,7 +101,8 @@ export function createRecorder(options: RecorderOptions): Recorder {
     msg: string,
     size: () => number,
   ) {
-    if (allowLinkEvent()) record({ kind, from, to, msg, size: size() });
+    // No figure depends on link events, so they must not crowd the record of writes out of the backlog.
+    if (!shipping.isBehind() && allowLinkEvent()) record({ kind, from, to, msg, size: size() });
     else options.onSkipped("TRACE_RATE");
   }
 

@@ -7,6 +7,8 @@ import type { TraceEvent } from "../protocol/trace";
 /** Takes a site's trace to the server in batches: seldom, but at once where the class waits to see it. */
 export type Shipping = {
   readonly isFull: () => boolean;
+  /** More events are waiting than one batch holds, as when the site is offline. */
+  readonly isBehind: () => boolean;
   /** `row`: its vector clock (`protocol/clock-row.ts`). */
   readonly add: (event: TraceEvent, row: string) => void;
   /** What was added last is not to wait for its turn. */
@@ -27,9 +29,12 @@ export type ShippingOptions = {
    * be lost with its connection.
    */
   readonly line: () => string | null;
+  /** Events that an earlier page of this site recorded and could not send. */
+  readonly unsent?: readonly RecordedEvent[];
 };
 
-type Recorded = { readonly event: TraceEvent; readonly row: string };
+/** An event and its vector clock (`protocol/clock-row.ts`). */
+export type RecordedEvent = { readonly event: TraceEvent; readonly row: string };
 
 const batchMax = 500;
 /**
@@ -54,8 +59,8 @@ const floodEvents = 2_000;
 const floodRests = 4;
 
 /** Starts with nothing to ship. Events come with numbers that have no gaps. */
-export function createShipping({ timing, ship: send, line }: ShippingOptions): Shipping {
-  let backlog: Recorded[] = [];
+export function createShipping({ timing, ship: send, line, unsent = [] }: ShippingOptions): Shipping {
+  let backlog = [...unsent];
   let shippedUpTo = 0;
   let shippedAt = 0;
   /**
@@ -95,7 +100,7 @@ export function createShipping({ timing, ship: send, line }: ShippingOptions): S
   function shipFrom(e: number): void {
     const first = backlog[0]?.event;
     const start = Math.max(0, e - (first?.e ?? e));
-    const batch = firstBatch(backlog.slice(start, start + batchMax));
+    const batch = firstBatch(backlog, start);
     const last = batch.at(-1)?.event;
     if (last === undefined) return;
     // A batch that overtakes does not put off the next try of one without an answer.
@@ -138,6 +143,7 @@ export function createShipping({ timing, ship: send, line }: ShippingOptions): S
 
   return {
     isFull,
+    isBehind: () => backlog.length > batchMax,
     add(event, row) {
       sinceTick += 1;
       backlog.push({ event, row });
@@ -150,10 +156,10 @@ export function createShipping({ timing, ship: send, line }: ShippingOptions): S
 }
 
 /** As many of the events as fit one batch. One too large for any is shipped as a note in its place. */
-function firstBatch(backlog: readonly Recorded[]): readonly Recorded[] {
-  const batch: Recorded[] = [];
+export function firstBatch(backlog: readonly RecordedEvent[], start = 0): readonly RecordedEvent[] {
+  const batch: RecordedEvent[] = [];
   let bytes = 2;
-  for (const recorded of backlog) {
+  for (const recorded of backlog.slice(start, start + batchMax)) {
     const { event, row } = recorded;
     const size = jsonBytes(event) + row.length + '"",,'.length;
     if (bytes + size > limits.traceBatchBytes) {

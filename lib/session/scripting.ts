@@ -192,9 +192,9 @@ function stateOf(view: RunningSeat): ScriptState {
 
 function scriptAct(act: SeatAct | null): ScriptState["act"] {
   if (act === null) return null;
-  const { id, step, task, side } = act;
+  const { id, step, task, side, prompt } = act;
   const question = act.question && { ask: act.question.ask, answers: act.question.answers };
-  return { id, step, task, question, side };
+  return { id, step, task, question, side, prompt };
 }
 
 /** What has come to be since the last time, per event; nothing of what was there at the beginning. */

@@ -5,7 +5,7 @@ import type { PodId, SiteId } from "../protocol/ids";
 import type { Command } from "../protocol/lab/command";
 import type { ActQuestion, ActStep, ActTask, Tried } from "../protocol/lab/lesson";
 import type { LabPicture } from "../protocol/lab/picture";
-import type { LostWrite } from "../protocol/lab/seat";
+import type { LostWrite, MissedAct } from "../protocol/lab/seat";
 import type { SeatPicture, SeatPod } from "../protocol/lab/seat-picture";
 import type { ApiError } from "../protocol/lab/wire";
 import type { Operation, Outcome } from "../protocol/operation";
@@ -41,6 +41,10 @@ type SeatFacts = {
   readonly server: "connected" | "connecting" | "away";
   /** Since when the server is away, ms on the page's clock; null while connected. */
   readonly serverAwaySince: number | null;
+  /** Set while this device reaches nobody: since when on the page's clock, and how many writes it has saved since. */
+  readonly offline: { readonly sinceMs: number; readonly saved: number } | null;
+  /** An act that ended while the student was away, until the student dismisses it. */
+  readonly missedAct: MissedAct | null;
   /** One sentence: why a write here would not be acknowledged now; null when it would. */
   readonly cannotWrite: string | null;
   /** The class as the server last described it: every city, the lesson, this seat's pod; null before the first picture. */
@@ -55,6 +59,8 @@ type SeatFacts = {
   readonly hasAllOps: boolean;
   /** Writes of this seat that were saved and are gone, newest first. */
   readonly lost: readonly LostWrite[];
+  /** How many there are in all: the list is cut off at 100. */
+  readonly lostCount: number;
   /** Sentences about what this tab cannot do: no disk, a damaged journal, why the site stopped. */
   readonly notices: readonly string[];
   /** Counted, named errors of messages that were dropped. */
@@ -93,6 +99,8 @@ export type SeatAct = {
   readonly task: ActTask;
   /** The act's cities are still getting to know each other. */
   readonly isForming: boolean;
+  /** What a `byHand` step asks this student to do now. */
+  readonly prompt: "close-tab" | "go-offline" | "reconnect" | null;
   readonly question: ActQuestion | null;
   /** What this seat has answered; null before. */
   readonly answer: number | null;
@@ -138,6 +146,9 @@ export type Seat = {
   readonly answer: (index: number) => Promise<boolean>;
   /** Tells the class of a function that was tried on all accidents. False where nobody heard it. */
   readonly tried: (tried: Tried) => Promise<boolean>;
+  /** Asks the lab to do what `act.prompt` asks of the student. */
+  readonly assist: () => void;
+  readonly dismissMissedAct: () => void;
   /** Fail my site: like a crashed process. `disk: "lost"` also wipes the journal. The view shows it when this resolves. */
   readonly crash: (disk: "kept" | "lost") => Promise<void>;
   readonly restart: () => Promise<void>;

@@ -76,6 +76,7 @@ function act(pod: SimPod, board: FaultBoard, verb: SiteVerb): void {
   const { coordinator, clients } = pod;
   switch (verb.do) {
     case "crash":
+      if (verb.graceful === true) pod.host(verb.site)?.host()?.leave();
       crash(pod, board, verb.site, verb.disk);
       break;
     case "restart":

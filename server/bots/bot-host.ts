@@ -178,7 +178,14 @@ export function createBotHost(options: BotHostOptions): BotHost {
     run,
     async operate(order) {
       if (order.do === "restart") await process.start(order.incarnation);
-      else await process.crash(order.disk);
+      else {
+        if (order.graceful === true) {
+          process.running()?.runtime.leave();
+          // The server drops a release that arrives together with the disconnect, so a round trip separates them.
+          await storedEvents();
+        }
+        await process.crash(order.disk);
+      }
     },
     inspect: () => inspectionOf(process.running()?.snapshot() ?? null),
     leave() {

@@ -11,7 +11,7 @@ import { type ClockSight, sharedMs } from "./bot-clock";
 export type Bots = {
   readonly tell: (order: BotOrder) => void;
   /**
-   * With this secret a bot of this server may run any seat. It is made anew at every start and never leaves the
+   * With this secret a bot of this server may run any bot's seat. It is made anew at every start and never leaves the
    * process.
    */
   readonly secret: string;
@@ -45,9 +45,7 @@ export function createBots(options: {
 
   return {
     tell(order) {
-      // The thread starts with the first act at the latest, so that a bot can stand in for a student within seconds.
-      const isWanted = order.do === "join" || (order.do === "task" && order.task !== null);
-      if (thread !== null || isWanted) started().postMessage(order);
+      if (thread !== null || order.do === "join") started().postMessage(order);
     },
     secret: newSecret(),
     async close() {

@@ -20,8 +20,6 @@ export type Binding =
       readonly seat: SeatState;
       /** The socket names the latest incarnation of its site; an older one may only use the control plane. */
       readonly isCurrent: boolean;
-      /** It is a bot of this server, its own or one that stands in for a student. */
-      readonly byBot: boolean;
     }
   | { readonly as: "console" | "screen"; readonly lab: Lab };
 
@@ -50,14 +48,12 @@ export function authenticate(labs: Labs, raw: unknown): Result<Binding, Refusal>
   }
   const seat = lab.state().seats.find(({ seatId }) => seatId === auth.seatId);
   if (seat === undefined) return refuse(apiError("SEAT_EXPIRED"), false);
-  const byBot = labs.isBot(auth.secret);
+  const byBot = seat.isBot && labs.isBot(auth.secret);
   if (!byBot && !matchesHash(auth.secret, seat.secretHash)) return refuse(apiError("SEAT_EXPIRED"), true);
   // Between two claims of a seat all incarnations belong to one tab. It may not have heard yet of the newest.
   const isOfTab = auth.incarnation >= seat.claimedAs && auth.incarnation <= seat.incarnation;
-  // The student came back while the bot was connecting. A bot never takes a seat from its student.
-  const isTooLate = byBot && !seat.isBot && !seat.hasStandIn;
-  if (!isOfTab || isTooLate) return refuse(apiError("SEAT_TAKEN"), false);
-  return ok({ as: "seat", lab, seat, isCurrent: auth.incarnation === seat.incarnation, byBot });
+  if (!isOfTab) return refuse(apiError("SEAT_TAKEN"), false);
+  return ok({ as: "seat", lab, seat, isCurrent: auth.incarnation === seat.incarnation });
 }
 
 function refuse(error: ApiError, isGuess: boolean) {

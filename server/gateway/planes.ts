@@ -194,6 +194,7 @@ function serveCoordination(socket: PlaneSocket<"coordination">, { pod, seat, gua
   }
   guard.on("message", siteMessage, ([message]) => {
     if (message.incarnation !== incarnation) return guard.drop("WRONG_PEER");
+    pod.reachability.heard(site);
     pod.coordinator.receive(site, message);
   });
 }

@@ -1,51 +1,36 @@
 import { z } from "zod";
 import { err, type Result } from "../../lib/kernel/result";
-import { rowTextSchema } from "../../lib/protocol/clock-row";
 import { linkCondition } from "../../lib/protocol/faults";
-import { opIdSchema, podIdSchema, sessionIdSchema } from "../../lib/protocol/ids";
+import { opIdSchema, sessionIdSchema } from "../../lib/protocol/ids";
 import { triedSchema } from "../../lib/protocol/lab/lesson";
 import { type ApiError, seatReportSchema, signalToSchema } from "../../lib/protocol/lab/wire";
 import { operationSchema, unserved } from "../../lib/protocol/operation";
-import { traceEventSchema } from "../../lib/protocol/trace";
 import { apiError } from "../api-error";
 import { runCommand } from "../lab/commands";
 import type { Lab } from "../lab/lab";
 import { placeOf, podOf, type SeatState } from "../lab/state";
 import type { Pod } from "../pod/pod";
-import { createTokenBucket } from "../rate-limits";
 import { storeTrouble } from "../start-error";
 import type { Binding, Guard } from "./guard";
 import type { ControlSocket } from "./rooms";
+import { serveTrace } from "./seat-trace";
 
 const nothing = z.tuple([]);
 const reportMessage = z.compile(z.tuple([seatReportSchema]));
 const signalMessage = z.tuple([signalToSchema]);
-const traceBatchSchema = z.array(traceEventSchema).max(500);
-const traceMessage = z.compile(
-  z.union([
-    z.tuple([podIdSchema, traceBatchSchema, z.array(rowTextSchema).optional()]),
-    // Tabs of the first version had one pod for ever, and do not name it.
-    z.tuple([traceBatchSchema]).transform(([events]) => [null, events, undefined] as const),
-  ]),
-);
-/** A trace event may not claim to be further than this outside of the pod's time: clocks are estimated. */
-const clockErrorMs = 10_000;
-
-/** Trace events a second, and as many at once as a tab keeps while the server is away. What is not taken comes again. */
-const tracePace = { perSec: 1_000, burst: 20_000 };
 
 /** Serves the page of one seat. Its site may be in another pod, or in none, from one message to the next. */
 function serveSeat(
   socket: ControlSocket,
   lab: Lab,
-  { seat, byBot }: Extract<Binding, { readonly as: "seat" }>,
+  { seat }: Extract<Binding, { readonly as: "seat" }>,
   guard: Guard,
 ): void {
   const { seatId, site } = seat;
-  lab.seating.enter(seatId, socket, byBot);
+  lab.seating.enter(seatId, socket);
   guard.closed((reason) => lab.seating.leave(seatId, socket.id, reason));
   // A bot looks at no pictures.
-  if (!byBot) lab.welcome(socket, { seatIn: seat.pod });
+  if (!seat.isBot) lab.welcome(socket, { seatIn: seat.pod });
   serveClass(lab, seat, guard);
 
   /** The pod that this tab's site is in now; null where it has none, or another tab has taken it. */
@@ -76,20 +61,7 @@ function serveSeat(
     }
     peer.sockets.control?.emit("signal", { from: site, fromIncarnation: from.incarnation, signal });
   });
-  const traced = createTokenBucket({ ...tracePace, now: () => performance.now() });
-  guard.on("trace", traceMessage, ([id, events, rows], stored) => {
-    const pod = own();
-    // These events are of a pod that is closed: its figures are final.
-    if (pod === null || (id !== null && pod.id !== id)) return;
-    if (!traced.take(events.length)) return guard.drop("RATE");
-    const latest = pod.trace.nowMs() + clockErrorMs;
-    if (events.some((event) => event.site !== site)) return guard.drop("TRACE_SITE");
-    if (events.some(({ atMs }) => atMs < -clockErrorMs || atMs > latest)) return guard.drop("TRACE_TIME");
-    return pod.trace.accept(site, events, rows).then((upTo) => {
-      if (upTo === null) guard.drop("TRACE_NUMBER");
-      else stored(upTo);
-    });
-  });
+  serveTrace(lab, site, guard, own);
   onSite("disk-lost", async (pod, heard) => {
     await pod.coordinator.forget(site);
     heard();
@@ -108,6 +80,7 @@ const requestMessage = z.tuple([
   z.object({ opId: opIdSchema, session: sessionIdSchema, op: operationSchema }),
 ]);
 const choiceMessage = z.tuple([z.object({ act: z.string().max(64), index: z.int().min(0).max(10) })]);
+const assistMessage = z.tuple([z.string().max(16)]);
 const triedMessage = z.tuple([z.object({ act: z.string().max(64), tried: triedSchema })]);
 
 /** What any seat may say, whether its city has a site or not: its answers, and what it asks as a customer. */
@@ -117,6 +90,7 @@ function serveClass(lab: Lab, { seatId, site }: SeatState, guard: Guard): void {
     if (isTaken) lab.seating.tellWord(seatId);
     heard(isTaken);
   });
+  guard.on("assist", assistMessage, ([verb]) => lab.conductor?.assist(site, verb));
   guard.on("tried", triedMessage, ([{ act, tried }], heard) => {
     const isTaken = lab.conductor?.tried(seatId, act, tried) ?? false;
     if (isTaken) lab.seating.tellWord(seatId);

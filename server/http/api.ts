@@ -157,7 +157,11 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
         if (acts !== null && lab.pods().length === 0) return sendJson(response, 200, { acts });
         const pod = podAsked(lab, request.url);
         if (pod.ok)
-          sendWritten(response, 200, await liveReport(lab, pod.value, acts === null ? {} : { acts }));
+          sendWritten(
+            response,
+            200,
+            await liveReport(lab, pod.value, { missing: pod.value.missing(), ...(acts && { acts }) }),
+          );
         else sendError(response, pod.error);
       }),
     },

@@ -168,8 +168,8 @@ export function consequenceOf(
   const [first, ...more] = closed.map(nameOf);
   if (first !== undefined)
     return more.length === 0
-      ? `Healed. ${first} stays down: its tab is closed.`
-      : `Healed. ${closed.length} cities stay down: their tabs are closed.`;
+      ? `Healed. ${first} is still unreachable: its tab is closed or offline.`
+      : `Healed. ${closed.length} cities are still unreachable: their tabs are closed or offline.`;
   return isHeardByAll
     ? "Every city is up, hears every other, and has the right time."
     : "Everything else is healed.";

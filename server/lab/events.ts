@@ -65,7 +65,7 @@ export const labEventSchema = z.discriminatedUnion("type", [
     /** Of a pod that plays an act: its system, and who asks which of its sites. */
     act: actPodSchema.nullable().default(null),
   }),
-  /** The act of this pod is over; its trace stays. */
+  /** The act of this pod is over; its trace stays. Repeated with new counts when a missing site returns. */
   z.object({
     type: z.literal("pod-closed"),
     pod,
@@ -73,6 +73,8 @@ export const labEventSchema = z.discriminatedUnion("type", [
     savedBy: z.record(z.string(), z.number()).default({}),
     /** The same without the world's clients. Absent in older labs. */
     savedByStudents: z.record(z.string(), z.number()).optional(),
+    /** Sites that were unreachable when it ended. */
+    missing: z.array(siteIdSchema).optional(),
   }),
   z.object({
     type: z.literal("seat-claimed"),
@@ -93,8 +95,8 @@ export const labEventSchema = z.discriminatedUnion("type", [
     seatId,
     incarnation: z.int().min(1),
     isClaim: z.boolean().default(true),
-    /** A bot runs it until the student is back. */
-    byStandIn: z.boolean().default(false),
+    /** Only in logs of format 2 and earlier, where a bot took over the site of an absent student. */
+    byStandIn: z.boolean().optional(),
   }),
   z.object({ type: z.literal("seat-freed"), seatId }),
   z.object({

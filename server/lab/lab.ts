@@ -12,6 +12,7 @@ import type { LabStore, TraceSummary } from "../store/lab-store";
 import { type Broadcast, createBroadcast, uncrowded } from "./broadcast";
 import { type Conductor, createConductor, progressOf } from "./class/conductor";
 import { type Crowd, createCrowd } from "./class/crowd";
+import { createPastActs, type PastActs } from "./class/past-acts";
 import { classPicture, createWords } from "./class/picture";
 import { createSeating, type Seating } from "./seating";
 import type { LabLog, LabState } from "./state";
@@ -27,6 +28,7 @@ export type Lab = {
   /** Leads the class through its lesson; null in a lab without one. */
   readonly conductor: Conductor | null;
   readonly crowd: Crowd;
+  readonly pastActs: PastActs;
   readonly picture: () => LabPicture;
   /** A page has come to look on. */
   readonly welcome: Broadcast["welcome"];
@@ -70,11 +72,13 @@ export async function openLab(options: LabOptions): Promise<Lab> {
   const seating = createSeating({
     ...{ log, openPod, onChange, wallMs: clock.wall, onError: options.onError },
     pod: (id) => pods.get(id) ?? null,
-    onLeft: (seatId) => conductor?.left(seatId),
+
     wordFor: (seat) => words.of(seat),
   });
 
   const crowd = createCrowd({ ...options, seating });
+  let closing: Promise<unknown> = Promise.resolve();
+  const pastActs = createPastActs({ ...options, onChange, closing: () => closing });
   const words = createWords({ state, clock, pods: allPods, tell: seating.tellWord });
 
   function startPod(id: PodId, summary: TraceSummary): void {
@@ -100,15 +104,21 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     const pod = pods.get(id);
     pods.delete(id);
     const saved = { savedBy: { ...pod?.savedBy() }, savedByStudents: { ...pod?.savedByStudents() } };
-    const durable = log.commit({ type: "pod-closed", pod: id, ...saved });
+    const durable = log.commit({
+      type: "pod-closed",
+      pod: id,
+      ...saved,
+      missing: [...(pod?.missing() ?? [])],
+    });
     // The tabs disconnect by themselves when they are told their new place. If the server closed a namespace while a
     // heartbeat for it is in flight, Socket.IO would take that for a protocol error and end the whole connection.
-    await Promise.all([durable, pod?.close()]);
+    closing = pod?.close() ?? closing;
+    await Promise.all([durable, closing]);
   }
 
   function progress(): Progress | null {
     const [pod] = allPods();
-    return isClass && pod !== undefined ? progressOf(pod) : null;
+    return isClass && pod !== undefined ? progressOf(pod, state()) : null;
   }
 
   function picture(): LabPicture {
@@ -116,7 +126,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     const expiresAt = new Date(expiresAtMs).toISOString();
     return {
       ...{ code, title, phase, locked, frozen, expiresAt },
-      ...classPicture(state(), seating, progress(), allPods()[0]?.savedByStudents() ?? {}),
+      ...classPicture(state(), seating, progress(), allPods()[0]),
       pods: allPods().map((pod) => uncrowded(pod.picture())),
     };
   }
@@ -124,6 +134,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
   const open = state().pods.filter(({ isClosed }) => !isClosed);
   const summaries = open.map(async ({ id }) => [id, await store.traceSummary(code, id)] as const);
   for (const [id, summary] of await Promise.all(summaries)) startPod(id, summary);
+  for (const { seatId, hasStandIn } of state().seats) if (hasStandIn) await seating.incarnate(seatId);
   if (pods.size === 0 && !isClass) await openPod("pod-1" as PodId);
   const conductor = isClass
     ? createConductor({
@@ -138,7 +149,14 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     : null;
 
   return {
-    ...{ code, log, state, seating, conductor, crowd, picture },
+    code,
+    log,
+    state,
+    seating,
+    conductor,
+    crowd,
+    pastActs,
+    picture,
     pods: allPods,
     pod: (id) => pods.get(id) ?? null,
     welcome: broadcast.welcome,
@@ -155,7 +173,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
         for (const pod of allPods()) for (const seat of pod.connections.all()) closeSeat(seat, null);
         control.in(operators).disconnectSockets();
       }
-      await Promise.all(allPods().map((pod) => pod.close()));
+      await Promise.all([pastActs, ...allPods()].map((part) => part.close()));
     },
   };
 }

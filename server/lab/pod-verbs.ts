@@ -44,9 +44,9 @@ export async function runForPod(lab: Within, pod: Pod, verb: PodVerb): Promise<V
       return runOp(pod, { do: "op", session: settler, site, op: { f: "put", key, value } }, "held");
     }
     case "crash": {
-      const { disk, site } = verb;
-      recordOrder(pod.trace, "crash", { site, disk });
-      const result = await operate(pod, site, { do: "crash", disk });
+      const { disk, site, graceful } = verb;
+      recordOrder(pod.trace, "crash", { site, disk, graceful });
+      const result = await operate(pod, site, { do: "crash", disk, graceful });
       if (disk === "lost") await pod.coordinator.forget(site);
       return reached(site, result);
     }
@@ -111,7 +111,8 @@ async function runOp(pod: Pod, verb: VerbOf<"op">, context?: "held"): Promise<Ve
 
 async function restart(lab: Within, pod: Pod, site: SiteId): Promise<VerbAnswer> {
   const seat = seatAt(lab.log.state(), pod.id, site);
-  if (seat === null || pod.connections.at(site) === null) return ok({ unreached: [site] });
+  if (seat === null || pod.connections.at(site) === null || pod.reachability.unreachable().includes(site))
+    return ok({ unreached: [site] });
   recordOrder(pod.trace, "restart", { site });
   const incarnation = await lab.seating.incarnate(seat.seatId);
   if (incarnation === null) return ok({ unreached: [site] });

@@ -17,14 +17,14 @@ export type Claimed = Omit<ClaimReply, "iceServers">;
 export type Seating = {
   /** Takes a free site, or resumes a seat; resolves once the new incarnation is durable. */
   readonly claim: (request: ClaimRequest, isBot?: boolean) => Promise<Result<Claimed, ApiError>>;
-  /** Gives the seat to a bot of this server, its own or until the student is back; null where somebody is there. */
-  readonly lend: (seatId: SeatId, secret: string) => Promise<Claimed | null>;
+  /** Claims a bot's seat again after the bot was lost; null if it is connected after all. */
+  readonly reclaimForBot: (seatId: SeatId, secret: string) => Promise<Claimed | null>;
   /** Numbers a further start of the seat's site by the same tab; its other planes must connect anew. */
   readonly incarnate: (seatId: SeatId) => Promise<number | null>;
   /** Takes the seat from whoever holds it: the city is free again, and what it held is gone. */
   readonly kick: (seat: SeatState) => Promise<void>;
   /** A page has proved to hold the seat: it is told where it is, and what is in force there. */
-  readonly enter: (seatId: SeatId, socket: ControlSocket, byBot: boolean) => void;
+  readonly enter: (seatId: SeatId, socket: ControlSocket) => void;
   readonly leave: (seatId: SeatId, socketId: string, reason: string) => void;
   readonly isHere: (seatId: SeatId) => boolean;
   /** The pod in which the seat runs its site; null where it runs none. */
@@ -46,19 +46,24 @@ type SeatingOptions = {
   readonly openPod: (id: PodId) => Promise<void>;
   readonly wallMs: () => number;
   readonly onChange: () => void;
-  readonly onLeft: (seatId: SeatId) => void;
+
   readonly wordFor: (seat: SeatState) => SeatWord;
   readonly onError: (error: unknown) => void;
 };
 
 /** How long a tab that is connected has to say that it still runs its seat, in ms. */
 const probeMs = 500;
+/**
+ * The same for a seat that the claim does not name. A busy tab must not lose its seat to a new one, so this outlasts
+ * the ping timeout that disconnects a dead tab. A tab that has claimed a seat has as long to connect.
+ */
+const patientProbeMs = 8_000;
 
 /** A seat whose page has not come by then is free again; sooner where somebody waits for it. */
 const unusedMs = 30_000;
 const unusedWantedMs = 5_000;
 
-type Page = { readonly socket: ControlSocket; readonly claimedAs: number; readonly byBot: boolean };
+type Page = { readonly socket: ControlSocket; readonly claimedAs: number };
 
 export function createSeating(options: SeatingOptions): Seating {
   const { log, onChange } = options;
@@ -67,28 +72,53 @@ export function createSeating(options: SeatingOptions): Seating {
   const pages = new Map<SeatId, Page>();
   /** Seats given by this server to which no page has come yet, the oldest first, and since when. */
   const unused = new Map<SeatId, number>();
+  /** When each seat was claimed, until its tab connects. */
+  const connecting = new Map<SeatId, number>();
+  const leftAtMs = new Map<SeatId, number>();
   const seatOf = (id: SeatId) => state().seats.find((seat) => seat.seatId === id) ?? null;
 
   /** True when the tab connected for this seat answers: it lives, and keeps the seat. */
-  async function isHeld(seat: SeatState): Promise<boolean> {
-    const page = pages.get(seat.seatId);
-    if (page === undefined || page.byBot) return false;
-    const { socket } = page;
-    const gone = new Promise<boolean>((resolve) => socket.once("disconnect", () => resolve(false)));
-    const answer = socket.timeout(probeMs).emitWithAck("probe");
-    const alive = answer.then(
-      () => true,
-      () => false,
+  async function isHeld(seat: SeatState, withinMs: number): Promise<boolean> {
+    const socket = pages.get(seat.seatId)?.socket;
+    if (socket === undefined) return false;
+    return new Promise((resolve) => {
+      const onGone = () => resolve(false);
+      socket.once("disconnect", onGone);
+      socket.timeout(withinMs).emit("probe", (error) => {
+        socket.off("disconnect", onGone);
+        resolve(error === null);
+      });
+    });
+  }
+
+  /** Of the seats that a browser holds, the one that was left most recently and that no live tab is using. */
+  async function resumeHeld({ held = [], pod }: ClaimRequest): Promise<Claimed | null> {
+    const proven = held.flatMap((proof) => {
+      const seat = provenSeat(state(), proof);
+      return seat === null || (pod !== undefined && (seat.pod ?? pod) !== pod) ? [] : [{ ...proof, seat }];
+    });
+    const isConnecting = (seatId: SeatId) =>
+      options.wallMs() - (connecting.get(seatId) ?? 0) < patientProbeMs;
+    const inUse = await Promise.all(
+      proven.map(({ seat }) => isConnecting(seat.seatId) || isHeld(seat, patientProbeMs)),
     );
-    return Promise.race([gone, alive]);
+    const [idle] = proven
+      // Another new tab may have claimed one while the probes were under way.
+      .filter(({ seat, seatId }, i) => !inUse[i] && seatOf(seatId)?.claimedAs === seat.claimedAs)
+      .sort((a, b) => (leftAtMs.get(b.seatId) ?? 0) - (leftAtMs.get(a.seatId) ?? 0));
+    if (idle === undefined) return null;
+    const begun = await begin(idle.seatId, true);
+    return begun && replyTo(begun, idle.secret, true);
   }
 
   async function claim(request: ClaimRequest, isBot = false): Promise<Result<Claimed, ApiError>> {
     const seat = provenSeat(state(), request);
-    if (seat !== null && request.secret !== undefined && !(await isHeld(seat))) {
+    if (seat !== null && request.secret !== undefined && !(await isHeld(seat, probeMs))) {
       const begun = await begin(seat.seatId, true);
       if (begun !== null) return ok(replyTo(begun, request.secret, true));
     }
+    const resumed = await resumeHeld(request);
+    if (resumed !== null) return ok(resumed);
     freeUnused(unusedMs);
     if (spotFor(state(), request).ok === false) freeUnused(unusedWantedMs);
     const spot = spotFor(state(), request);
@@ -119,23 +149,18 @@ export function createSeating(options: SeatingOptions): Seating {
   }
 
   /** Gives the seat its next number; null when the seat is gone (kicked while its tab was asked). */
-  async function begin(seatId: SeatId, isClaim: boolean, byStandIn = false): Promise<SeatState | null> {
+  async function begin(seatId: SeatId, isClaim: boolean): Promise<SeatState | null> {
     const seat = seatOf(seatId);
     if (seat === null) return null;
     const incarnation = seat.incarnation + 1;
-    const durable = log.commit({ type: "incarnated", seatId, incarnation, isClaim, byStandIn });
+    const durable = log.commit({ type: "incarnated", seatId, incarnation, isClaim });
+    if (isClaim) connecting.set(seatId, options.wallMs());
     const begun = seatOf(seatId);
     // The site has a new and empty disk, so the coordinator must forget what the old one held.
     if (begun?.disks !== seat.disks) await podOf(seatId)?.coordinator.forget(seat.site);
     await durable;
     onChange();
     return begun;
-  }
-
-  /** The student is back: the tab goes on with the site, under a new number. */
-  async function handBack(seatId: SeatId, socket: ControlSocket): Promise<void> {
-    const seat = await begin(seatId, false);
-    if (seat !== null && socket.connected) place(seat, socket);
   }
 
   function replyTo(seat: SeatState, secret: string, resumed: boolean): Claimed {
@@ -151,23 +176,25 @@ export function createSeating(options: SeatingOptions): Seating {
     return place?.part === "site" ? options.pod(place.pod) : null;
   }
 
-  function place(seat: SeatState, socket: ControlSocket): void {
-    socket.emit("placed", { incarnation: seat.incarnation, place: placeOf(state(), seat) });
+  function place(seat: SeatState, socket: ControlSocket, isCaughtUp = false): void {
+    socket.emit("placed", {
+      incarnation: seat.incarnation,
+      place: placeOf(state(), seat),
+      ...(isCaughtUp && { isCaughtUp }),
+    });
     socket.emit("word", options.wordFor(seat));
     podOf(seat.seatId)?.attendance.attach("control", seat, socket);
   }
 
-  function tellPlace(seatId: SeatId): void {
+  function tellPlace(seatId: SeatId, isCaughtUp = false): void {
     const [seat, page] = [seatOf(seatId), pages.get(seatId)];
-    if (seat !== null && page !== undefined) place(seat, page.socket);
+    if (seat !== null && page !== undefined) place(seat, page.socket, isCaughtUp);
   }
 
   return {
     ...{ claim, tellPlace },
-    async lend(seatId, secret) {
-      const lent = seatOf(seatId);
-      if (lent === null || pages.has(seatId)) return null;
-      const seat = await begin(seatId, lent.isBot, !lent.isBot);
+    async reclaimForBot(seatId, secret) {
+      const seat = pages.has(seatId) ? null : await begin(seatId, true);
       return seat && replyTo(seat, secret, true);
     },
     async incarnate(seatId) {
@@ -186,19 +213,19 @@ export function createSeating(options: SeatingOptions): Seating {
       onChange();
       await durable;
     },
-    enter(seatId, socket, byBot) {
+    enter(seatId, socket) {
       const seat = seatOf(seatId);
       if (seat === null) return;
       unused.delete(seatId);
       const before = pages.get(seatId);
       const { claimedAs } = seat;
-      pages.set(seatId, { socket, claimedAs, byBot });
+      pages.set(seatId, { socket, claimedAs });
+      connecting.delete(seatId);
       // A page of the same claim is the same tab, back after a lost connection. Any other has lost the seat, and is
       // told so.
-      const isSameTab = before?.claimedAs === claimedAs && before.byBot === byBot;
+      const isSameTab = before?.claimedAs === claimedAs;
       if (!isSameTab) end(before, "superseded");
-      if (seat.hasStandIn && !byBot) void handBack(seatId, socket).catch(options.onError);
-      else place(seat, socket);
+      place(seat, socket);
       onChange();
     },
     leave(seatId, socketId, reason) {
@@ -206,13 +233,14 @@ export function createSeating(options: SeatingOptions): Seating {
       if (seat !== null) podOf(seatId)?.attendance.detach("control", seat.site, socketId, reason);
       if (pages.get(seatId)?.socket.id !== socketId) return;
       pages.delete(seatId);
-      options.onLeft(seatId);
+      leftAtMs.set(seatId, options.wallMs());
       onChange();
     },
     isHere: (seatId) => pages.has(seatId),
     podOf,
     moveAll() {
-      for (const { seatId } of state().seats) tellPlace(seatId);
+      const missing = state().pods.findLast(({ isClosed }) => isClosed)?.missing ?? [];
+      for (const { seatId, site } of state().seats) tellPlace(seatId, !missing.includes(site));
     },
     tellWord(seatId) {
       const seat = seatOf(seatId);

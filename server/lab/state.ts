@@ -25,7 +25,7 @@ export type SeatState = {
   readonly joinedAtMs: number;
   /** Number of the site's latest start; 0 before the first. */
   readonly incarnation: number;
-  /** A bot stands in for the student. */
+  /** A log of format 2 or earlier left the site with a stand-in bot. Opening the lab returns it to the student. */
   readonly hasStandIn: boolean;
   /**
    * How many disks the site had before its present one. Each handover between the student and a stand-in brings an
@@ -58,6 +58,8 @@ export type LabPod = {
   /** Of an act that is over: the writes that were saved, by the city that made them. */
   readonly savedBy: CityCounts;
   readonly savedByStudents: CityCounts;
+  /** Of an act that is over: the sites that were unreachable when it ended. */
+  readonly missing: readonly SiteId[];
 };
 
 /** A class on its way through a lesson. */
@@ -113,8 +115,8 @@ function reduceLab(lab: LabState, event: LabEvent): LabState {
       return { ...lab, pods: [...lab.pods, openedPod(lab, event)], seats: seatsMovedInto(lab, event) };
     case "pod-closed":
       return withPod(lab, event.pod, (pod) => {
-        const { savedBy, savedByStudents = savedBy } = event;
-        return { ...pod, isClosed: true, savedBy, savedByStudents };
+        const { savedBy, savedByStudents = savedBy, missing = pod.missing } = event;
+        return { ...pod, isClosed: true, savedBy, savedByStudents, missing };
       });
     case "seat-claimed": {
       const { type: _, atMs: joinedAtMs, ...seat } = event;
@@ -236,6 +238,7 @@ function openedPod(lab: LabState, event: LabEventOf<"pod-opened">): LabPod {
     isClosed: false,
     savedBy: {},
     savedByStudents: {},
+    missing: [],
     faults: noFaults,
     resumesAtMs: {},
     memory: null,
@@ -256,7 +259,7 @@ function placeName({ pod, site }: Pick<SeatState, "pod" | "site">): string {
 }
 
 function incarnated(lab: LabState, event: LabEventOf<"incarnated">): LabState {
-  const { seatId, incarnation, isClaim, byStandIn: hasStandIn } = event;
+  const { seatId, incarnation, isClaim, byStandIn: hasStandIn = false } = event;
   const seat = must(
     lab.seats.find((known) => known.seatId === seatId),
     "no such seat",

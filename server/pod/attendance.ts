@@ -1,7 +1,6 @@
 import type { Timing } from "../../lib/net/timing";
 import type { FaultState } from "../../lib/protocol/faults";
 import type { SiteId } from "../../lib/protocol/ids";
-import type { TraceBody } from "../../lib/protocol/trace";
 import {
   type Connections,
   closeSeat,
@@ -12,6 +11,7 @@ import {
 } from "./connections";
 import type { CoordinatorHost } from "./coordinator-host";
 import type { Edge } from "./edge";
+import type { Reachability } from "./reachability";
 
 /**
  * Turns the sockets of a pod's tabs into membership: tells the coordinator, the edge and all peers who is connected.
@@ -26,6 +26,8 @@ export type Attendance = {
   readonly detach: (plane: Plane, site: SiteId, socketId: string, reason: string) => void;
   /** The tab starts its site once more: only its control socket goes on. */
   readonly reincarnate: (site: SiteId, incarnation: number) => void;
+  /** Sites whose engine was running and has disconnected from the coordinator. */
+  readonly crashed: () => ReadonlySet<SiteId>;
   /** Puts out whoever holds the site, and says so to that tab. */
   readonly expel: (site: SiteId) => void;
   /** From now on a closed socket is not recorded as an accident: the server itself is going down. */
@@ -43,7 +45,7 @@ type AttendanceOptions = {
   readonly faults: () => FaultState;
   /** As things are now: why two sites have no direct path; null where they may have one. */
   readonly relayedNow: () => (a: SiteId, b: SiteId) => string | null;
-  readonly record: (body: TraceBody) => void;
+  readonly reachability: Reachability;
   /** The tab is gone, so what it reported no longer holds. */
   readonly onGone: (site: SiteId) => void;
   readonly onChange: () => void;
@@ -56,12 +58,12 @@ function isPresent({ sockets }: SeatConnection): boolean {
 
 /** Creates the attendance of one pod. */
 export function createAttendance(options: AttendanceOptions): Attendance {
-  const { connections, coordinator, edge, record } = options;
-  const left = new Set<SiteId>();
+  const { connections, coordinator, edge, reachability } = options;
   /** Tabs that have just come: they are told even where nothing has changed. */
   const fresh = new Set<SiteId>();
   /** Sites whose relay socket is gone while the others are open: only direct paths reach them. */
   const mute = new Set<SiteId>();
+  const crashed = new Set<SiteId>();
   let told = "";
   let cancel: (() => void) | null = null;
   let closed = false;
@@ -106,10 +108,11 @@ export function createAttendance(options: AttendanceOptions): Attendance {
       const older = connections.attach(plane, seat, socket);
       if (plane === "relay" || plane === "control") mute.delete(site);
       if (older !== null) dismiss(older, "superseded");
-      if (plane === "coordination") coordinator.setConnection(site, incarnation);
-      if (plane === "control" && left.delete(site)) {
-        record({ kind: "fault", verb: "restart", fields: { site }, cause: "accident" });
+      if (plane === "coordination") {
+        crashed.delete(site);
+        coordinator.setConnection(site, incarnation);
       }
+      if (plane === "control") reachability.connected(site);
       const tab = plane === "control" ? connections.at(site) : null;
       if (tab !== null) void pushFaults([tab], options.faults());
       if (tab !== null) fresh.add(site);
@@ -117,13 +120,15 @@ export function createAttendance(options: AttendanceOptions): Attendance {
     },
     detach(plane, site, socketId, reason) {
       if (closed || !connections.detach(plane, site, socketId)) return;
-      if (plane === "coordination") coordinator.setConnection(site, null);
+      if (plane === "coordination") {
+        crashed.add(site);
+        coordinator.setConnection(site, null);
+      }
       if (plane === "edge") edge.disconnected(site);
       if (plane === "relay") mute.add(site);
       if (plane === "control") {
-        left.add(site);
         options.onGone(site);
-        record({ kind: "fault", verb: "crash", fields: { site, reason }, cause: "accident" });
+        reachability.disconnected(site, reason);
       }
       changed();
     },
@@ -132,9 +137,9 @@ export function createAttendance(options: AttendanceOptions): Attendance {
       if (older !== null) dismiss(older, null);
       changed();
     },
+    crashed: () => crashed,
     expel(site) {
       const seat = connections.drop(site);
-      left.delete(site);
       if (seat === null) return;
       dismiss(seat, "kicked");
       options.onGone(site);

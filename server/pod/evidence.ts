@@ -23,6 +23,8 @@ const conflictsShown = 5;
  */
 const manyWrites = 1_000;
 const verdictsLastMostMs = 5_000;
+/** A site that has sent no events for this long has none left to send. */
+const uploadIdleMs = 3_000;
 
 /** What is known of a pod: its trace, and what is read from that while it grows. */
 export type PodEvidence = {
@@ -50,6 +52,9 @@ export type PodEvidence = {
   /** Saved writes that are gone, with the reason of each. */
   readonly losses: () => ReturnType<PodWatch["losses"]>;
   readonly hasCaughtUp: PodWatch["hasCaughtUp"];
+  readonly absences: PodWatch["absences"];
+  /** Sites that are back from an absence, and are still uploading what they recorded during it. */
+  readonly uploading: () => readonly SiteId[];
   /** Writes saved so far, by the city that made them. */
   readonly savedBy: PodWatch["savedBy"];
   readonly savedByStudents: PodWatch["savedByStudents"];
@@ -81,6 +86,8 @@ export function createPodEvidence(
   });
 
   let turns = 0;
+  /** Per site: the time of its latest event, and when that arrived. */
+  const latest = new Map<string, { readonly atMs: number; readonly arrivedMs: number }>();
 
   function sparingly<T>(judge: () => T): () => T {
     let last: { readonly found: T; readonly atMs: number; readonly turns: number } | null = null;
@@ -96,6 +103,8 @@ export function createPodEvidence(
   const verdicts = sparingly(() => ({ figures: watch.figures(), meetings: watch.conflicts(conflictsShown) }));
 
   function onEvents(events: readonly TraceEvent[]): void {
+    const last = events.at(-1);
+    if (last !== undefined) latest.set(last.site, { atMs: last.atMs, arrivedMs: trace.nowMs() });
     const savedMs = watch.lastSavedMs();
     if (late === null) for (const event of events) watch.add(event);
     else late.push(...events);
@@ -158,6 +167,14 @@ export function createPodEvidence(
     }),
     losses: sparingly(() => watch.losses(trace.nowMs())),
     hasCaughtUp: watch.hasCaughtUp,
+    absences: watch.absences,
+    uploading: () =>
+      watch.absences().flatMap(({ site, toMs }) => {
+        const { atMs = 0, arrivedMs = 0 } = latest.get(site) ?? {};
+        return toMs !== null && atMs < toMs && trace.nowMs() - Math.max(toMs, arrivedMs) < uploadIdleMs
+          ? [site]
+          : [];
+      }),
     savedBy: watch.savedBy,
     savedByStudents: watch.savedByStudents,
     act: () => watch.act(trace.nowMs()),

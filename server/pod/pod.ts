@@ -1,6 +1,7 @@
 import type { SelfReport } from "../../lib/coordinator/routes/surroundings";
 import type { CoordinatorSnapshot } from "../../lib/coordinator/types";
 import type { ActFigures } from "../../lib/history/act/act-figures";
+import { offlineForMs } from "../../lib/lesson/by-hand";
 import { isAtWork, pictureOf, whyNobodyWrites } from "../../lib/picture/pod-picture";
 import { isDecidedBySites } from "../../lib/protocol/deciders";
 import { siteCondition } from "../../lib/protocol/faults";
@@ -31,16 +32,19 @@ import { createEdge, type Edge } from "./edge";
 import { createPodEvidence, type PodEvidence } from "./evidence";
 import { createFaultControl, type FaultControl } from "./fault-control";
 import type { PodTrace } from "./pod-trace";
+import { createReachability, type Reachability } from "./reachability";
 import { createRelay, type FrameRelay } from "./relay";
 import { createStonith } from "./stonith";
 import type { Timeline } from "./timeline";
 import { createTraffic, type TrafficSource } from "./traffic";
+import { watchAbility } from "./write-availability";
 
 /** One cluster at work: its coordinator, its links as the server carries them, and its evidence. */
 export type Pod = {
   readonly id: PodId;
   readonly connections: Connections;
   readonly attendance: Attendance;
+  readonly reachability: Reachability;
   readonly coordinator: CoordinatorHost;
   readonly edge: Edge;
   readonly relay: FrameRelay;
@@ -56,12 +60,17 @@ export type Pod = {
   readonly picture: () => PodPicture;
   /** Every site is there, and writes can be saved. */
   readonly isAtWork: () => boolean;
+  /** For how long no site has been able to save a write; 0 while one can. */
+  readonly downForMs: () => number;
+  /** Sites whose record is incomplete: they are unreachable, or have only just returned. */
+  readonly missing: () => readonly SiteId[];
   /** The sites that run now. One that is busy merging may have been called dead, and is among them. */
   readonly awake: () => readonly SiteId[];
   /** Each of them has told that it has what was written up to this moment of the wall clock. */
   readonly hasCaughtUp: (wallMs: number) => boolean;
   /** Saved writes that are gone, with the reason of each. */
   readonly losses: PodEvidence["losses"];
+  readonly lostWrites: () => number;
   /** Writes saved so far, by the city that made them. */
   readonly savedBy: PodEvidence["savedBy"];
   readonly savedByStudents: PodEvidence["savedByStudents"];
@@ -134,10 +143,25 @@ export function createPod(options: PodOptions): Pod {
   function awake(): readonly SiteId[] {
     return coordinator
       .snapshot()
-      .sites.filter(({ site, status }) => status !== "asleep" && connections.at(site)?.sockets.coordination)
+      .sites.filter(
+        ({ site, status }) =>
+          status !== "asleep" &&
+          connections.at(site)?.sockets.coordination &&
+          !reachability.unreachable().includes(site),
+      )
       .map(({ site }) => site);
   }
 
+  const reachability = createReachability({
+    connections,
+    trace,
+    onChange,
+    seats: () => seatsOf(log.state(), id).filter(({ site }) => sites.includes(site)),
+    heartbeatMs: () => (state().memory?.view ?? state()).cluster.detector.heartbeatMs,
+    isPaused: (site) => siteCondition(state().faults, site).paused,
+    recorded: () => (evidence.isComplete() ? evidence.absences() : null),
+    isSettling: options.isSettling,
+  });
   const attendance = createAttendance({
     ...{ connections, coordinator, edge, onChange, timing: clock },
     faults: () => state().faults,
@@ -145,10 +169,11 @@ export function createPod(options: PodOptions): Pod {
       const pod = { members: sites, bots: botsOf(log.state(), id) };
       return (a, b) => whyRelayed(a, b, pod);
     },
-    record: (body) => trace.record("coordinator", body),
+    reachability,
     onGone: (site) => setReport(site, null),
   });
   const cities = sites.map(cityOf);
+  const act = log.state().class?.lesson.acts.find((each) => each.id === state().act);
   const sources = () => ({
     id,
     cities,
@@ -156,9 +181,13 @@ export function createPod(options: PodOptions): Pod {
     trafficPerSec: state().traffic.ratePerSec,
     coordinator: coordinator.snapshot(),
     customers: customersOf(log.state(), id),
-    isRouted: isRouted(log.state(), id),
+    isRouted: act?.task.by === "route",
+    isHandsOn: act !== undefined && offlineForMs(act) !== null,
     held: new Set(seatsOf(log.state(), id).map(({ site }) => site)),
-    running: new Set(sites.filter((site) => connections.at(site)?.sockets.coordination)),
+    running: new Set(
+      sites.filter((site) => connections.at(site)?.sockets.coordination && !reachability.isOverdue(site)),
+    ),
+    unreachable: reachability.unreachable(),
     reports,
     ...evidence.now(),
   });
@@ -181,8 +210,12 @@ export function createPod(options: PodOptions): Pod {
     savedBy: evidence.savedBy,
     savedByStudents: evidence.savedByStudents,
     losses: evidence.losses,
+    lostWrites: () => evidence.read().figures.lostWrites,
     act: evidence.act,
     isAtWork: () => isAtWork(sources()),
+    reachability,
+    downForMs: ability.downForMs,
+    missing: () => [...new Set([...reachability.unreachable(), ...evidence.uploading()])],
     awake,
     hasCaughtUp: (wallMs) => evidence.hasCaughtUp(awake(), wallMs - openedAtMs),
     picture() {
@@ -191,7 +224,8 @@ export function createPod(options: PodOptions): Pod {
       return old.length === 0 ? picture : { ...picture, hints: [...old, ...picture.hints] };
     },
     async close() {
-      for (const part of [ability, faults, attendance, traffic, edge, relay, coordinator]) part.close();
+      for (const part of [ability, reachability, faults, attendance, traffic, edge, relay, coordinator])
+        part.close();
       await evidence.close();
     },
   };
@@ -199,12 +233,6 @@ export function createPod(options: PodOptions): Pod {
 
 function botsOf(lab: LabState, id: PodId): ReadonlySet<SiteId> {
   return new Set(seatsOf(lab, id).flatMap(({ site, isBot }) => (isBot ? [site] : [])));
-}
-
-/** Whether the act of a pod has everybody write as a customer of the application. */
-function isRouted(lab: LabState, id: PodId): boolean {
-  const { act } = podOf(lab, id);
-  return lab.class?.lesson.acts.find((each) => each.id === act)?.task.by === "route";
 }
 
 /** Everybody who uses a pod without being in it, latecomers too. */
@@ -247,7 +275,7 @@ function startCoordinator(
 }
 
 /** Who leads by the coordinator's word; null where the sites decide that, and the view only repeats them. */
-function decidedReign({ memory }: LabPod): Pick<View, "epoch" | "primary"> | null {
+export function decidedReign({ memory }: LabPod): Pick<View, "epoch" | "primary"> | null {
   if (memory === null) return { epoch: 0, primary: null };
   const { cluster } = memory.view;
   return cluster.mode === "active-passive" && !isDecidedBySites(cluster) ? memory.view : null;
@@ -261,37 +289,6 @@ function selfReportOf({ sites, view }: CoordinatorSnapshot, site: SiteId): SelfR
   const { role, epoch, configured } = belief;
   return { role, epoch, configured };
 }
-
-/** Looks whether any site can save a write, and traces when that changes: a stopwatch runs by it. */
-function watchAbility(options: {
-  readonly whyNobodyWrites: () => string | null;
-  /** False until a site has told of itself: then nobody knows. */
-  readonly isKnown: () => boolean;
-  readonly record: (body: TraceBody) => void;
-}): { readonly close: () => void } {
-  let isKnown = false;
-  let canWrite: boolean | null = null;
-  /** The last reading. A change counts only after two equal readings, so that a passing state is not traced. */
-  let seen: boolean | null = null;
-
-  function look(): void {
-    isKnown ||= options.isKnown();
-    if (!isKnown) return;
-    const why = options.whyNobodyWrites();
-    const isAble = why === null;
-    if (isAble === seen && isAble !== canWrite) {
-      canWrite = isAble;
-      const text = isAble ? "Writes can be saved." : `No write can be saved. ${why}.`.slice(0, 500);
-      options.record({ kind: "note", text, canWrite });
-    }
-    seen = isAble;
-  }
-
-  const looking = setInterval(look, lookEveryMs);
-  return { close: () => clearInterval(looking) };
-}
-
-const lookEveryMs = 250;
 
 /**
  * Why two sites of a pod speak through the lab; null where they may have a direct path. In a large pod each

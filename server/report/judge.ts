@@ -1,5 +1,6 @@
 import type { RunEvidence } from "../../lib/history/evidence";
 import { inCausalOrder } from "../../lib/history/in-order";
+import { withAbsencesResolved } from "../../lib/history/outages/absences";
 import { isCompletion } from "../../lib/history/outcomes";
 import { reportOf } from "../../lib/history/report";
 import { replayOf } from "../../lib/history/writes/replay";
@@ -29,7 +30,12 @@ export function createJudge() {
       const told = toldByAll(events, running, known.virtualMs);
       const digest = createDigest();
       for (const event of told) digest.update(canonicalJson(event));
-      const evidence = { ...known, digest: digest.hex(), events: inCausalOrder(told), isProvisional: true };
+      const evidence = {
+        ...known,
+        digest: digest.hex(),
+        events: withAbsencesResolved(inCausalOrder(told)),
+        isProvisional: true,
+      };
       const judged = { ...reportOf(evidence), ...replayOf(evidence.events, known.config) };
       return JSON.stringify({ ...judged, expect: [], ...more });
     },

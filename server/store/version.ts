@@ -5,7 +5,7 @@ import { join } from "node:path";
  * The format of everything that a store keeps: its tables, and the events and traces in them. An earlier Faultline would
  * lose what it does not know of, so the number rises with the first change after a release.
  */
-export const storeVersion = 2;
+export const storeVersion = 3;
 
 /** Stops who would read labs of a later version. */
 export function checkVersion(present: number, code: "DATA_NEWER" | "REDIS_NEWER"): void {

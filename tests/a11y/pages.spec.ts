@@ -26,6 +26,7 @@ const plainPages = [
   "/docs/operating",
   "/docs/failover",
   "/docs/privacy",
+  "/docs/hands-on",
   "/check",
   "/solo",
   "/news",

@@ -68,7 +68,7 @@ describe.each(releasesSince("b94e576"))("a lesson in progress on %s, after an up
     await browser.goto(rig.origin);
     await browser.evaluate(fillDatabases, lab.journals);
     await browser.close();
-    await expect.poll(() => city(lab.heldByStandIn)).toMatchObject({ isBot: true });
+    await expect.poll(() => city(lab.heldByStandIn)).toMatchObject({ isBot: false, isHere: false });
 
     const tabs = await Promise.all(
       lab.students.map(async ({ site, url, answer }) => {

@@ -138,7 +138,7 @@ test("the server is killed and started again: seats come back, epochs never go b
   await putUntilOk(primary, "x", "before");
   const { epoch } = await state(primary);
   await server.kill();
-  await expect(primary.page.getByText(/the lab server is away/i).first()).toBeVisible();
+  await expect(primary.page.getByText(/the lab server is unreachable/i).first()).toBeVisible();
   const refused = await expect
     .poll(async () => (await run(primary, "put", "x", "during")).status, { timeout: 20_000 })
     .not.toBe("ok");

@@ -2,6 +2,10 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { LabCode } from "../../lib/protocol/ids";
+import type { ClassReport } from "../../lib/protocol/lab/class-report";
+import { reportTokenOf } from "../../server/lab/class/report";
+import { hashSecret } from "../../server/secrets";
 import { freePort } from "../free-port";
 
 /** A real lab server, as it is packed, in a process of its own, on a free port, with a data folder of its own. */
@@ -101,4 +105,21 @@ export async function command(
   });
   if (!answer.ok) throw new Error(`command ${JSON.stringify(body)}: ${answer.status} ${await answer.text()}`);
   return (await answer.json()) as CommandDone;
+}
+
+/** Reads one of the lab's routes with the teacher's key. */
+export async function readLab<Body>(server: LabServer, lab: CreatedLab, route = ""): Promise<Body> {
+  const answer = await fetch(`${server.origin}/api/labs/${lab.code}${route}`, {
+    headers: { authorization: `Bearer ${lab.key}` },
+  });
+  if (!answer.ok) throw new Error(`${route}: ${answer.status} ${await answer.text()}`);
+  return (await answer.json()) as Body;
+}
+
+export function reportToken({ key, code }: CreatedLab): string {
+  return reportTokenOf({ keyHash: hashSecret(key), code: code as LabCode });
+}
+
+export function lessonReport(server: LabServer, lab: CreatedLab): Promise<ClassReport> {
+  return readLab(server, { ...lab, key: reportToken(lab) }, "/lesson-report");
 }

@@ -49,6 +49,19 @@ test("fifty minutes' lesson with five laptops, a phone and bots: from the lobby 
     await expect(wall.getByText("of 6 have answered")).toBeVisible();
     await pressNext(teacher);
     for (const seat of seats.slice(1)) await press(seat.getByRole("button", { name: "Vote" }));
+    if (i < 2) {
+      await expect(headline).toContainText("Close your tab now.", { timeout: 60_000 });
+      const asked = await Promise.any(
+        seats.map((seat) =>
+          seat
+            .getByText("Close this tab now.")
+            .waitFor({ timeout: 5_000 })
+            .then(() => seat),
+        ),
+      );
+      await asked.getByRole("button", { name: "Crash it for me instead" }).click();
+      if (i === 0) await asked.getByRole("button", { name: "Start it again" }).click();
+    }
     await step("Explain");
     // The phone never votes, whatever the world's clients save in its city.
     await expect(teacher.getByText(/quiet: Mumbai/)).toBeVisible();

@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
+import { must } from "../../lib/kernel/assert";
 import { test } from "./story";
-import { pressNext } from "./tabs";
+import { openSeat, pressNext, siteOf } from "./tabs";
 
 /** The numbered steps of the README's first lesson. */
 const steps = (
@@ -20,10 +21,10 @@ function pressed(page: Page, step: number): Promise<void> {
     .click();
 }
 
-/** Everybody keeps voting until what is waited for has come; whoever has a receipt to read does not. */
+/** Everybody keeps voting, and presses the buttons that the README names, until `isSeen`. */
 async function voteUntil(tabs: readonly Page[], isSeen: () => Promise<boolean>): Promise<void> {
   async function vote(tab: Page): Promise<void> {
-    const button = tab.getByRole("button", { name: "Vote", exact: true });
+    const button = tab.getByRole("button", { name: new RegExp(`^(Vote|${named(4)}|${named(5)})$`) }).first();
     // Straight at the button: a page in the background draws too seldom to be clicked once a second.
     if (await button.isVisible()) await button.dispatchEvent("click", {}, { timeout: 1_000 }).catch(() => {});
   }
@@ -39,7 +40,7 @@ test("the README's first lesson goes as the README says", { tag: "@long" }, asyn
   page,
   server,
 }) => {
-  test.setTimeout(300_000);
+  test.setTimeout(400_000);
   expect(steps).toHaveLength(6);
   await page.goto(server.origin);
   await pressed(page, 1);
@@ -51,26 +52,43 @@ test("the README's first lesson goes as the README says", { tag: "@long" }, asyn
   for (const _ of "four") {
     const tab = await context.newPage();
     await tab.goto(`${server.origin}/lab/${code}`);
+    await siteOf(tab);
     tabs.push(tab);
   }
   await expect(screen.getByText("4 cities are here")).toBeVisible();
 
-  await page.bringToFront();
-  await pressed(page, 3);
-  for (const tab of tabs) await expect(tab.getByRole("heading", { name: /saved vote/ })).toBeVisible();
+  async function beginAct(title: string): Promise<void> {
+    await page.bringToFront();
+    await pressNext(page);
+    await expect(page.getByRole("region", { name: "Now" }).getByRole("heading")).toContainText(title);
+    for (const tab of tabs) await expect(tab.getByText("What do you say?")).toBeVisible();
+    await pressed(page, 3);
+  }
+  const shows = (text: RegExp) => () => screen.getByRole("heading", { name: text }).isVisible();
 
-  await pressed(page, 4);
-  await voteUntil(tabs, () => screen.getByRole("timer", { name: "Nobody can write" }).isVisible());
+  await beginAct("Close the primary’s tab");
+  await voteUntil(tabs, shows(/Close your tab now/));
+  const primary = must(tabs.shift(), "the first tab");
+  await expect(primary.getByRole("heading", { name: "Close this tab now." })).toBeVisible();
+  await primary.close();
+  await voteUntil(tabs, shows(/Come back now/));
+  const back = await openSeat(context, `${server.origin}/lab/${code}`);
+  expect(back.site).toBe("mumbai");
+  tabs.push(back.page);
+  await expect(screen.getByLabel("Failover times")).toContainText("Mumbai shut down");
 
-  await voteUntil(tabs, () => screen.getByText(/saved votes? (is|are) gone/).isVisible());
-  await expect(screen.getByText(/^(Down for|Customers waited) /)).toBeVisible();
+  await beginAct("Take the primary offline");
+  await voteUntil(tabs, shows(/^Failover took/));
+  await expect(screen.getByLabel("Failover times").getByRole("listitem")).toHaveText([
+    /shut down/,
+    /heartbeat timeout/,
+  ]);
+
+  await beginAct("Half the class goes offline");
+  await voteUntil(tabs, shows(/Last write wins kept/));
   const hasReceipt = (tab: Page) => tab.getByText(/saved, and then (it was|they were) lost/).isVisible();
   await expect.poll(async () => Promise.all(tabs.map(hasReceipt))).toContain(true);
 
-  await page.bringToFront();
-  await pressNext(page);
-  await expect(screen.getByRole("heading", { name: /halves/i })).toBeVisible();
-  await pressNext(page);
-  await voteUntil(tabs, () => screen.getByText(/The CRDT kept/).isVisible());
-  await expect(screen.getByText(/Last write wins kept/)).toBeVisible();
+  await beginAct("with a CRDT");
+  await voteUntil(tabs, shows(/^(\d+) votes were cast\.\s*The CRDT kept \1\./));
 });

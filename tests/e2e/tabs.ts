@@ -25,6 +25,7 @@ export type SeatState = {
   links: { to: string; status: string; via: string; rttMs: number | null }[];
   keys: Record<string, unknown>;
   merges: Record<string, Record<string, unknown>>;
+  act: { id: string; step: string; prompt: string | null } | null;
 };
 
 /** One real tab that runs a site. */

@@ -54,6 +54,7 @@ function seatIn(lab: LabPicture, city: SiteId): RunningSeat {
       : {
           ...{ id: now.id, step: now.step, task: now.task, question: now.question, side },
           ...{ isForming: now.isForming, answer: wrongest(lab), tried: null },
+          prompt: null,
         };
   const own = lab.pods[0]?.sites.find(({ id }) => id === city);
   if (own === undefined) return customerSeat(city, lab, { act });

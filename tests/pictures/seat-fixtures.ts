@@ -121,6 +121,7 @@ export function act(more: Partial<SeatAct> = {}): SeatAct {
     question: null,
     ...{ answer: null, tried: null },
     side: null,
+    prompt: null,
     ...more,
   };
 }
@@ -169,7 +170,15 @@ function factsOf(id: SiteId, picture: LabPicture) {
       seatId: "s",
       freshSeat: false,
     },
-    ...{ server: "connected" as const, serverAwaySince: null, cannotWrite: null, picture },
+    ...{
+      server: "connected" as const,
+      serverAwaySince: null,
+      offline: null,
+      missedAct: null,
+      lostCount: 0,
+      cannotWrite: null,
+      picture,
+    },
     ...{
       podPicture: picture.pods[0] ?? null,
       act: null,
@@ -194,6 +203,7 @@ export function siteSeat(id: string, picture: LabPicture, { engine, ...more }: C
     engine: { ...engineOf(site(id), first), ...engine },
     page: { ready: true, text: "", lwwText: "", cursors: [] },
     clock: { offsetMs: 0, errMs: 3, skewMs: 0 },
+    lostCount: more.lost?.length ?? 0,
     ...more,
   };
 }
@@ -208,6 +218,7 @@ export function customerSeat(
     part: "customer",
     pod: "pod-1" as PodId,
     servedBy: site("mumbai"),
+    lostCount: more.lost?.length ?? 0,
     ...more,
   };
 }
@@ -237,6 +248,12 @@ export const stillSeat: Seat = {
     tried: async () => true,
   },
   ...{ crash: async () => undefined, restart: async () => undefined, rejoin: async () => null },
-  ...{ dismissDiscarded: () => undefined, editPage: () => undefined, writeLwwPage: () => undefined },
+  ...{
+    assist: () => {},
+    dismissMissedAct: () => {},
+    dismissDiscarded: () => undefined,
+    editPage: () => undefined,
+    writeLwwPage: () => undefined,
+  },
   ...{ openPage: () => undefined, moveCursor: () => undefined, close: () => undefined },
 };

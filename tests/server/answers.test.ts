@@ -3,7 +3,7 @@ import type { SeatWord } from "../../lib/protocol/lab/seat";
 import { authOf } from "./fake-seat";
 import { claimSeat, command, connect, createLab, openConsole, startServer, until } from "./harness";
 
-test("an answer outlives a page that is loaded anew, and goes with a student who stays away", async () => {
+test("a prediction counts even if its student reloads or leaves", async () => {
   const server = await startServer();
   const lab = await createLab(server, { lesson: "taster" });
   const watch = await openConsole(server, lab);
@@ -24,7 +24,9 @@ test("an answer outlives a page that is loaded anew, and goes with a student who
     socket.on("word", (word) => words.push(word)),
   );
   expect(await until("it is told its answer", () => words.at(-1))).toMatchObject({ answer: 1 });
-  await until("the other one is not counted", () => watch.picture?.lesson?.act?.answered === 2);
+  await command(server, lab, { do: "next" });
+  await until("the question is closed", () => watch.picture?.lesson?.act?.step === "break");
+  expect(watch.picture?.teacher?.counts).toEqual([0, 3, 0]);
 
   for (const page of [...pages, back]) page.close();
   await server.close();

@@ -8,8 +8,8 @@ import { Button } from "../../_kit/button";
 import { Choice } from "../../_kit/choice";
 import { download } from "../../_kit/download";
 import { operationText } from "../../_kit/format";
-import { later } from "../../_kit/later";
 import { Notice } from "../../_kit/notice";
+import { ConflictsCard } from "../../_merge/conflicts-card";
 import { inWords } from "../../_site/in-words";
 import type { NameOf } from "../../_site/names";
 import { siteStateIn, siteStateOf } from "../../_site/site-state";
@@ -20,8 +20,6 @@ import { Further } from "./further";
 import { KeysTable } from "./keys-table";
 import { RulesTable } from "./rules-table";
 import { Tape } from "./tape";
-
-const Conflicts = later(async () => (await import("../../_merge/conflicts-card")).ConflictsCard);
 
 /**
  * One city as an instrument: who is how far away, where its log ends, what it holds, and the switch that
@@ -65,7 +63,7 @@ export function Details({
             <RulesTable {...{ engine, asked, nameOf }} />
           )}
           {cluster !== undefined && mayConflict(cluster) && (
-            <Conflicts engine={engine} cluster={cluster} run={seat.run} nameOf={nameOf} />
+            <ConflictsCard engine={engine} cluster={cluster} run={seat.run} nameOf={nameOf} />
           )}
           <CrashRow seat={seat} isDown={isDown} />
           <Discarded seat={seat} view={view} nameOf={nameOf} />

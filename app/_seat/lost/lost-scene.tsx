@@ -1,12 +1,15 @@
 import type { ReactNode } from "react";
-import type { LostWrite } from "@/lib/protocol/lab/seat";
+import type { LostWrite, MissedAct } from "@/lib/protocol/lab/seat";
 import type { RunningSeat } from "@/lib/session/view-model";
+import { OwnWords } from "../../_kit/own-words";
+import { counted, unitOfTask } from "../../_screen/words";
 import type { NameOf } from "../../_site/names";
 import { DoButton } from "../do-button";
-import { Frame, Headline } from "../frame";
+import { Frame, Headline, Say } from "../frame";
 import { HeardMark } from "../heard";
 import { nameOfWrite } from "../heard-lines";
 import { Me, markOf } from "../me";
+import { comparisonOf, mergeWords } from "../offline";
 import { whyLost } from "./why";
 
 /** Writes that this student was told are saved, and that nobody has any more: how many, and why. */
@@ -41,34 +44,77 @@ export function LostScene({
   /** A counter under last write wins: one side's total replaced the other's. */
   const isOneTotal =
     newest.what.f === "increment" && (newest.why.kind === "other-side" || newest.why.kind === "overwritten");
+  // In an act the projector shows the total, so the phone does too, even if it has shown some of them before.
+  const count = view.act === null ? losses.length : view.lostCount;
+  const comparison = comparisonOf(view, newest.what.key, view.act === null);
   const canCompare = view.part === "site" && view.engine.merges.crdt !== undefined;
   return (
     <Frame
       header={<Me city={view.city} mark={markOf(view)} />}
       top={
         <Headline className="mt-[min(1.875rem,3.4dvh)]">
-          {losses.length === 1
+          {count === 1
             ? `${watches ? "Your city’s write" : nameOfWrite(newest.what, view.act?.task ?? null)} was saved, and then it was lost.`
-            : `${losses.length} were saved, and then they were lost.`}
+            : `${count} were saved, and then they were lost.`}
         </Headline>
       }
       middle={
-        <div
-          // biome-ignore lint/a11y/noNoninteractiveTabindex: a small phone scrolls it, and then the keyboard must.
-          tabIndex={0}
-          className="-mx-6 min-h-0 flex-1 overflow-y-auto px-6 pb-7"
-        >
-          <Receipt title={title} picture={picture}>
-            {text}
-            {others > 0 && ` ${others} more went the same way.`}
-            {isOneTotal && " With a row per vote none is lost."}
-          </Receipt>
-        </div>
+        <Receipt title={title} picture={picture}>
+          {text}
+          {others > 0 && ` ${others} more went the same way.`}
+          {isOneTotal && " With a row per vote none is lost."}
+          {comparison !== null && ` ${comparison}`}
+        </Receipt>
       }
       footer={footer}
     >
       <DoButton size="plain" disabled={!settled} onClick={canCompare ? onCompare : onGoOn}>
         {canCompare ? "See what a CRDT keeps" : "Go on"}
+      </DoButton>
+    </Frame>
+  );
+}
+
+/** What became of a student's writes in an act that ended while they were away. */
+export function MissedActScene({
+  view,
+  act,
+  nameOf,
+  settled,
+  onGoOn,
+}: {
+  readonly view: RunningSeat;
+  readonly act: MissedAct;
+  readonly nameOf: NameOf;
+  readonly settled: boolean;
+  readonly onGoOn: () => void;
+}) {
+  const why = act.latestLoss && whyLost(act.latestLoss, { me: view.site, leader: null, nameOf });
+  const saved = counted(act.saved, `saved ${unitOfTask(act.does)}`);
+  return (
+    <Frame
+      header={<Me city={view.city} mark={markOf(view)} />}
+      top={
+        <>
+          <Headline>
+            {act.lost === 0 ? `Your ${saved} survived.` : `You lost ${act.lost} of ${saved}.`}
+          </Headline>
+          <Say>
+            “<OwnWords>{act.title}</OwnWords>” ended while you were away.{" "}
+            {act.merges !== null && mergeWords(act.merges)}
+          </Say>
+        </>
+      }
+      middle={
+        why === null ? undefined : (
+          <Receipt title={why.title} picture={why.picture}>
+            {why.text}
+          </Receipt>
+        )
+      }
+    >
+      <DoButton size="plain" disabled={!settled} onClick={onGoOn}>
+        Continue
       </DoButton>
     </Frame>
   );
@@ -85,27 +131,33 @@ function Receipt({
   readonly children: ReactNode;
 }) {
   return (
-    <section
-      aria-label="Why it was lost"
-      className="relative mx-[-0.25rem] mt-[min(1.625rem,2.6dvh)] shrink-0 rounded-t-md bg-surface px-5.5 pt-[min(1.5rem,2.6dvh)] pb-4 drop-shadow-receipt wide:max-w-120"
+    <div
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a small phone scrolls it, and then the keyboard must.
+      tabIndex={0}
+      className="-mx-6 min-h-0 flex-1 overflow-y-auto px-6 pb-7"
     >
-      <h2 className="flex items-center gap-3 text-[min(1.375rem,5.6vw)] leading-tight font-[650] tracking-[-0.03em]">
-        <HeardMark look="lost" className="size-7 shrink-0" />
-        {title}
-      </h2>
-      {picture}
-      <p className="mt-3.5 border-t border-line pt-3.5 text-lg leading-[1.4]">{children}</p>
-      <svg
-        viewBox="0 0 350 22"
-        preserveAspectRatio="none"
-        aria-hidden="true"
-        className="absolute top-full left-0 h-5.5 w-full"
+      <section
+        aria-label="Why it was lost"
+        className="relative mx-[-0.25rem] mt-[min(1.625rem,2.6dvh)] shrink-0 rounded-t-md bg-surface px-5.5 pt-[min(1.5rem,2.6dvh)] pb-4 drop-shadow-receipt wide:max-w-120"
       >
-        <path
-          d="M0 0H350V9L322 8 314 17 304 10 290 14 252 12 244 4 236 12 205 16 168 14 160 20 149 11 132 15 92 12 84 5 74 13 40 17 12 14 0 18Z"
-          className="fill-surface"
-        />
-      </svg>
-    </section>
+        <h2 className="flex items-center gap-3 text-[min(1.375rem,5.6vw)] leading-tight font-[650] tracking-[-0.03em]">
+          <HeardMark look="lost" className="size-7 shrink-0" />
+          {title}
+        </h2>
+        {picture}
+        <p className="mt-3.5 border-t border-line pt-3.5 text-lg leading-[1.4]">{children}</p>
+        <svg
+          viewBox="0 0 350 22"
+          preserveAspectRatio="none"
+          aria-hidden="true"
+          className="absolute top-full left-0 h-5.5 w-full"
+        >
+          <path
+            d="M0 0H350V9L322 8 314 17 304 10 290 14 252 12 244 4 236 12 205 16 168 14 160 20 149 11 132 15 92 12 84 5 74 13 40 17 12 14 0 18Z"
+            className="fill-surface"
+          />
+        </svg>
+      </section>
+    </div>
   );
 }

@@ -52,16 +52,22 @@ export function whyLost(
         title: `${why.side} wrote later`,
         picture: (
           <SidesPicture
-            lost={{ side: "your half", who: "You" }}
+            lost={{ side: "your side", who: "You" }}
             kept={{ side: why.side, who: by }}
-            aloud={`Both halves saved writes. ${why.side}'s are kept, yours are lost.`}
+            aloud={`Both sides saved writes. ${why.side}'s are kept, yours are lost.`}
           />
         ),
-        text: `Both halves said “saved”. Last write wins kept what ${sideInside(why.side)} had.`,
+        text: `Both sides said “saved”. Last write wins kept what ${sideInside(why.side)} had.`,
       };
     }
     case "rule":
       return oneOfTwo(why.by === null ? "Another city" : nameOf(why.by));
+    case "stranded":
+      return {
+        title: "It was never replicated",
+        picture: null,
+        text: "It was saved on one device only, and the act ended before that device reconnected.",
+      };
     case "disk-lost":
       return {
         title: `${who(why.site)} lost ${why.site === me ? "your" : "its"} disk`,

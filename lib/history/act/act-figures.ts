@@ -1,5 +1,5 @@
 import type { SiteId } from "../../protocol/ids";
-import type { ActResult } from "../../protocol/lab/lesson";
+import type { ActResult, TimedFailover } from "../../protocol/lab/lesson";
 import type { Measures } from "../../protocol/lab/measures";
 import type { Outage } from "../../protocol/lab/picture";
 import type { CityLoss } from "../../protocol/lab/seat";
@@ -45,6 +45,8 @@ type ActEvidence = {
   /** How many saved writes of each city are gone. */
   readonly lostBy: CityCounts;
   readonly lostByStudents: CityCounts;
+  readonly savedByStudents: CityCounts;
+  readonly failover: TimedFailover | null;
   /** Saved writes that are gone, with the reason of each. */
   readonly losses: readonly CityLoss[];
   /** The longest time without a saved write. */
@@ -64,6 +66,7 @@ export function actFiguresOf(evidence: ActEvidence, nowMs: number): ActFigures {
   const { failovers } = evidence.tally.read();
   const lost = judge.lost();
   const gone = new Set(lost.map(({ op }) => op));
+  const stranded = new Set(lost.flatMap(({ op, isStranded }) => (isStranded ? [op] : [])));
   const { reads, isServing, refused, atOnce, ...served } = evidence.service.read(nowMs);
   const staleReads = evidence.staleReads.count(nowMs);
   const downMs = outage === null ? 0 : lengthOf(outage, nowMs);
@@ -83,17 +86,23 @@ export function actFiguresOf(evidence: ActEvidence, nowMs: number): ActFigures {
       ...{ downMs, ...worstOf(evidence.wait, downMs) },
       ...{ phases: evidence.steps.of(outage), saved: served.saved, lostWrites },
       ...(unknownWrites > 0 && { unknownWrites }),
+      ...(outage?.firstOkMs === null && { isStillDown: true }),
+      ...(evidence.failover !== null && { failover: evidence.failover }),
       ...{ leaderChanges: failovers, customersWaitMs: served.customersWaitMs },
       lostBy: mostFirst(evidence),
       cause: causeOf({ lost, winnerOver, savedAt, cut, rule, isByUpdates, fast, slow, nameOf }),
       ...{ staleReads, reads, conflicts: silentConflicts, writeP50Ms: served.writeP50Ms, refused, atOnce },
       ...distanceOf(saved),
       ...{ sides, gone: [...cuts.gone()], ...(fastClock !== null && { fastClock }) },
-      merges: mergesOf(cut, { saved, gone, rule, keptUnderLww: votes.kept }),
+      merges: mergesOf(cut, { saved, gone, stranded, rule, keptUnderLww: votes.kept }),
     },
     measures: {
       ...{ downMs, failovers },
-      lostShare: shareOf(lostWrites, served.saved),
+      // A class is asked about its own writes. Background traffic counts only where it made none.
+      lostShare:
+        shareOf(totalOf(evidence.lostByStudents), totalOf(evidence.savedByStudents)) ??
+        shareOf(lostWrites, served.saved),
+      failoverMs: evidence.failover?.tookMs ?? null,
       lostBySide: lostBySide(cut, lost, savedAt),
       customersWaitMs: served.customersWaitMs,
       sidesThatSaved: cut === null ? onlySide(isServing) : sides.filter(({ canSave }) => canSave).length,
@@ -104,6 +113,8 @@ export function actFiguresOf(evidence: ActEvidence, nowMs: number): ActFigures {
     takenOut: takenOutOf(cut, saved, judge.write),
   };
 }
+
+const totalOf = (counts: CityCounts) => Object.values(counts).reduce((sum, count) => sum + count, 0);
 
 /** An uncut network is one side; null where nothing broke. */
 const onlySide = (isServing: boolean | null) => (isServing === null ? null : Number(isServing));

@@ -46,6 +46,8 @@ export function takenOutOf(
 type Votes = {
   readonly saved: ReadonlyMap<string, Saved>;
   readonly gone: ReadonlySet<string>;
+  /** Those of them that never left an unreachable site. No merge rule could have kept these. */
+  readonly stranded: ReadonlySet<string>;
   /** The rule that decided between them. */
   readonly rule: string;
   readonly keptUnderLww: () => ReadonlySet<string>;
@@ -55,7 +57,10 @@ type Votes = {
  * The same votes under three rules, where several sides of a cut counted some: what the cluster's own rule kept was
  * counted, the others are replayed. A CRDT adds all of them up, and siblings leave each side's total standing.
  */
-export function mergesOf(cut: Cut | null, { saved, gone, rule, keptUnderLww }: Votes): ActResult["merges"] {
+export function mergesOf(
+  cut: Cut | null,
+  { saved, gone, stranded, rule, keptUnderLww }: Votes,
+): ActResult["merges"] {
   if (cut === null) return null;
   const { sinceMs, healedMs, sides } = cut;
   const isIn = ({ isVote, atMs }: Saved) =>
@@ -68,12 +73,12 @@ export function mergesOf(cut: Cut | null, { saved, gone, rule, keptUnderLww }: V
   if (bySide.filter(({ own }) => own.length > 0).length < 2) return null;
   const kept = rule.startsWith("lww") && healedMs !== null ? null : keptUnderLww();
   const keptOf = (ops: readonly string[]) =>
-    ops.filter((op) => (kept === null ? !gone.has(op) : kept.has(op))).length;
+    ops.filter((op) => (kept === null ? !gone.has(op) : kept.has(op) && !stranded.has(op))).length;
   const all = cast.map(([op]) => op);
   return {
     cast: all.length,
     lww: keptOf(all),
-    crdt: rule === "crdt" ? all.filter((op) => !gone.has(op)).length : all.length,
+    crdt: all.filter((op) => !(rule === "crdt" ? gone : stranded).has(op)).length,
     siblings: bySide.map(({ own }) => own.length).filter((count) => count > 0),
     bySide: bySide.map(({ name, own }) => ({ name, cast: own.length, kept: keptOf(own) })),
   };

@@ -35,6 +35,8 @@ export function causeOf(found: Circumstances): string | null {
 /** The cause where writes had too few copies when their site failed or was deposed. */
 function erasedBecause({ lost, savedAt, nameOf }: Circumstances): string {
   const author = commonest(lost.map(({ op }) => savedAt(op)));
+  if (lost.every(({ isStranded }) => isStranded))
+    return `${nameOf(author)} was still unreachable when the act ended`;
   const others = lost.map((write) => copiesOf(write, savedAt(write.op)));
   if (2 * others.filter((sites) => sites.length === 0).length >= lost.length)
     return `${nameOf(author)} had copied them to nobody`;

@@ -64,6 +64,7 @@ export function lossesOf(sources: LossSources): readonly CityLoss[] {
 
 function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: LossSources): LossReason {
   const { cut, leaderAfter, rule, isByUpdates, burntMs } = sources;
+  if (write.isStranded) return { kind: "stranded" };
   if (write.fate === "erased") {
     const copies = copiesOf(write, savedBy).length;
     const copied = copies > 0 && { copies };

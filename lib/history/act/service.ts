@@ -1,6 +1,7 @@
 import { isDisruptive } from "../../faults/all";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Ended } from "../operations";
+import { intendedFault } from "../outages/absences";
 import { createLatencies } from "../outages/latencies";
 import { type EventOf, isRead, isServed } from "../outcomes";
 
@@ -27,7 +28,7 @@ export type Service = {
 };
 
 /** A slow disk makes writes slower, which counts as a fault here; setting a clock right does not. */
-function isBreak(event: EventOf<"fault">): boolean {
+function isBreak(event: Pick<EventOf<"fault">, "verb" | "fields">): boolean {
   const { delayMs, skewMs } = event.fields as { readonly delayMs?: number; readonly skewMs?: number };
   if (event.verb === "disk") return (delayMs ?? 0) > 0;
   return isDisruptive(event.verb) && !(event.verb === "clock" && skewMs === 0);
@@ -98,9 +99,9 @@ export function createService(): Service {
   }
 
   return {
-    add(event) {
-      // A tab that comes late or goes is not what the act is about.
-      if (event.kind !== "fault" || event.cause === "accident") return;
+    add(traced) {
+      const event = intendedFault(traced);
+      if (event === null) return;
       if (first.fromMs + oneBreakMs < event.atMs) first.toMs = Math.min(first.toMs, event.atMs);
       if (!isBreak(event)) {
         if (brokenMs !== null) repairedMs ??= event.atMs;

@@ -3,7 +3,7 @@ import { type CheckName, type CheckResult, checkNames, type ReportOp } from "../
 import type { TraceEvent } from "../../protocol/trace";
 import type { RunEvidence, SiteAtEnd } from "../evidence";
 import { operationsOf } from "../operations";
-import { type Acknowledgement, acknowledgements, splitBrainOf } from "../outages/cuts";
+import { type Acknowledgement, acknowledgements, splitBrainOf } from "../outages/split-brain";
 import { isRead } from "../outcomes";
 import { withKeysApart } from "../resets";
 import { fatesOf } from "../writes/fates";

@@ -58,6 +58,7 @@ export function createWriteLog(): WriteLog {
   const begunAt = new Map<number, Position>();
   let changed = new Set<string>();
   let accepted = 0;
+  let memberCount = 0;
   let epoch = 0;
   /** Who says that it leads in that epoch: several, where sites decide among themselves. */
   const primaries = new Set<string>();
@@ -112,7 +113,8 @@ export function createWriteLog(): WriteLog {
   }
 
   function onNote(event: EventOf<"note">): void {
-    const { site, holds, begins } = event;
+    const { site, holds, begins, stranded } = event;
+    if (site === "coordinator" && stranded !== undefined) strand(stranded);
     if (holds === undefined) return;
     if (begins !== undefined) {
       eras.onBegun(begins, holds);
@@ -126,6 +128,19 @@ export function createWriteLog(): WriteLog {
       if (holders.has(site) || absent || discarded || !covers(holds, shadow)) continue;
       if (holders.size === 0 && !formerHolders.some(wasJustThere)) continue;
       holders.add(site);
+      changed.add(write.key);
+    }
+  }
+
+  function strand({ site, missing }: { readonly site: string; readonly missing: readonly string[] }): void {
+    for (const write of everyLife()) {
+      const { author, era, holders } = write;
+      // The log of a primary that nobody replaced is the database itself.
+      const isLeftBehind = era === null ? write.epoch < epoch : holders.size < memberCount;
+      if (author !== site || !isLeftBehind || [...holders].some((holder) => !missing.includes(holder)))
+        continue;
+      write.absent = true;
+      write.isStranded = era !== null;
       changed.add(write.key);
     }
   }
@@ -214,6 +229,7 @@ export function createWriteLog(): WriteLog {
   function onView(event: EventOf<"view">): void {
     const before = eras.now();
     eras.onView(event);
+    memberCount = event.members.length;
     if (eras.now() !== before) beginWith(event.seed);
     if (event.members.some((member) => member !== sole)) sole = undefined;
     reach(event.epoch);

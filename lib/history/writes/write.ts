@@ -37,6 +37,8 @@ export type Write = {
   over: string | null;
   /** True where its author's site showed nothing of the key, not even a deletion, and then this write. */
   onNothing: boolean;
+  /** Its act ended before its site returned and could replicate it. */
+  isStranded: boolean;
   /** In a quorum, what it took the place of at each site that it came to, and when it first did. */
   readonly tookOver: Map<string, number>;
   /** When a site first showed another write instead of it; null before. */
@@ -83,6 +85,7 @@ export function writeIn(event: Arrival, n: number, era: Era | null): Write {
     author: null,
     over: null,
     onNothing: false,
+    isStranded: false,
     tookOver: new Map(),
     beatenMs: null,
     yieldedTo: new Set(),

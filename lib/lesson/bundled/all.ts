@@ -10,6 +10,7 @@ import { clocks } from "./clocks";
 import { consensus } from "./consensus";
 import { detectors } from "./detectors";
 import { fiveNines } from "./five-nines";
+import { handsOn } from "./hands-on";
 import { oneOrTwo, taster } from "./one-or-two";
 import { ownMerge } from "./own-merge";
 import { ownWrites } from "./own-writes";
@@ -35,6 +36,7 @@ const theyMadeTheNews: BundledLesson = {
 
 /** Every lesson that ships with the lab, in the order in which a teacher is shown them. */
 export const bundledLessons: readonly BundledLesson[] = [
+  handsOn,
   taster,
   oneOrTwo,
   theyMadeTheNews,

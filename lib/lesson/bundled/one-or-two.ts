@@ -9,7 +9,7 @@ const oneServer: ActInput = {
   cluster: { preset: "single" },
   task: { ...vote, by: "route" },
   say: {
-    predict: "One city keeps all your votes. In a moment I pull its plug. What do you expect?",
+    predict: "One city keeps all your votes. In a moment its owner closes the tab. What do you expect?",
     break: "It is gone. Nobody can vote, anywhere. Keep trying. Who can help us?",
     see: "Somebody had to go there and start it again. Can you vote now?",
     explain: "Everything ended in one city. Nothing was lost, but everybody waited until somebody came.",
@@ -25,8 +25,8 @@ const oneServer: ActInput = {
     truth: { metric: "downMs", upTo: [6000, 120_000, 3_600_000] },
   },
   break: [
-    { ...onceBegun, do: "crash", site: "$leader" },
-    { afterMs: 15_000, do: "restart", site: "$leader" },
+    { ...onceBegun, do: "crash", site: "$leader", byHand: { withinMs: 20_000 } },
+    { afterMs: 15_000, do: "restart", site: "$leader", byHand: { withinMs: 30_000 } },
   ],
   seeMs: 5000,
   result: "failover",
@@ -43,7 +43,13 @@ const oneServer: ActInput = {
  */
 const cutThenCrash: ActInput["break"] = [
   { ...onceBegun, do: "partition", groups: [["$leader"]] },
-  { afterMs: 5000, do: "crash", site: "$leader", when: { saved: 10, fromCities: 3, byMs: 15_000 } },
+  {
+    afterMs: 5000,
+    do: "crash",
+    site: "$leader",
+    when: { saved: 10, fromCities: 3, byMs: 15_000 },
+    byHand: { withinMs: 20_000 },
+  },
 ];
 
 export const leaderDies: ActInput = {

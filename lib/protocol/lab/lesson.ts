@@ -53,6 +53,28 @@ export type ActQuestion = z.infer<typeof questionSchema>;
 /** `own`: those that the city's student wrote, and not the world's clients. Absent in older results. */
 const lossSchema = z.object({ site: siteIdSchema, count, own: z.optional(count) });
 
+const failoverSchema = z.object({
+  from: siteIdSchema,
+  to: siteIdSchema,
+  /** From the primary's failure until its successor had taken over. */
+  tookMs: z.number(),
+  /** True if the failure was detected by missing heartbeats; false if the primary announced that it was leaving. */
+  timedOut: z.boolean(),
+});
+export type TimedFailover = z.infer<typeof failoverSchema>;
+
+/** A step that waits for students. `done` lists those of `sites` for which it has happened. */
+const handStepSchema = z.object({
+  do: z.enum(["crash", "restart", "isolate", "heal"]),
+  sites: z.array(siteIdSchema),
+  done: z.array(siteIdSchema),
+});
+export type HandStep = z.infer<typeof handStepSchema>;
+
+export function pendingIn({ sites, done }: HandStep): HandStep["sites"] {
+  return sites.filter((site) => !done.includes(site));
+}
+
 /** What one act came to: measured from its trace, provisional until the act's last step. */
 export const actResultSchema = z.object({
   /** What the class chose in place of the act's own system; `preset` is null for settings of its own. */
@@ -63,6 +85,12 @@ export const actResultSchema = z.object({
   worstMs: z.optional(z.number().check(z.gte(0))),
   worstCity: z.optional(z.nullable(siteIdSchema)),
   phases: z.nullable(z.object({ noticedMs: z.number(), decidedMs: z.number(), savedMs: z.number() })),
+  /** The outage that `downMs` measures had not ended. */
+  isStillDown: z.optional(z.literal(true)),
+  /** The act's first failover after a crash or isolation of the primary. */
+  failover: z.optional(failoverSchema),
+  /** Sites whose record has not arrived. While there are any, the figures are provisional. */
+  missing: z.optional(z.array(siteIdSchema)),
   /** How often somebody else came to lead, and how long a customer waited after the break until a write was saved. */
   leaderChanges: z.optional(count),
   customersWaitMs: z.optional(z.nullable(z.number())),
@@ -141,6 +169,10 @@ export const actPictureSchema = z.object({
   system: text,
   /** Which of the results its last step shows. */
   shows: z.enum(["failover", "merge", "systems"]),
+  /** What the students were asked to do. */
+  does: z.optional(actTaskSchema.shape.do),
+  /** The earlier act whose failover time is shown beside this one's. */
+  compareWith: z.optional(z.string()),
   /** What its question is about, as it is measured; null where it asks none. */
   asks: z.nullable(z.enum(measureNames)),
   /** Null until the act has been played. */
@@ -179,6 +211,12 @@ export const lessonPictureSchema = z.object({
       goesOnMs: z.optional(z.nullable(z.number())),
       /** What the act waits for before it breaks or heals, in words; null when nothing. */
       waitingFor: z.nullable(text),
+      byHand: z.optional(handStepSchema),
+      /**
+       * Present if the act asks students to go offline: the longest time until it asks them to reconnect. Phones need
+       * it in advance, since an offline phone cannot be told.
+       */
+      offlineForMs: z.optional(z.number()),
     }),
   ),
   isOver: z.boolean(),
@@ -201,6 +239,8 @@ export const teacherPictureSchema = z.object({
   functions: z.optional(z.array(classFunctionSchema)),
   /** How many cities the act is meant for, where it has begun with fewer and nothing is broken yet. */
   meantFor: z.optional(count),
+  /** Nobody can write because these sites are unreachable; restarting without them takes `botsNeeded` more bots. */
+  stalled: z.optional(z.object({ missing: z.array(siteIdSchema), botsNeeded: count })),
   /** The lesson's clock stands still: nothing breaks or heals by itself. */
   isStopped: z.boolean(),
 });

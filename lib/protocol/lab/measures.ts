@@ -20,6 +20,8 @@ export const measureNames = [
   "failovers",
   /** Writes saved within a second, of those asked between the first break and what the act did next. */
   "answeredWithin1sShare",
+  /** From the crash or isolation of the primary until a replica had been promoted. */
+  "failoverMs",
 ] as const;
 export type MeasureName = (typeof measureNames)[number];
 export type Measures = Readonly<Record<MeasureName, number | null>>;

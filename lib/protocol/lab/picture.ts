@@ -37,6 +37,8 @@ export const sitePictureSchema = z.object({
   lagOps: z.nullable(z.int()),
   /** Why a write at this site would not be acknowledged now; null when it would. */
   cannotWrite: z.nullable(z.string()),
+  /** The lab server cannot reach its tab, and cannot tell whether it has crashed or is partitioned. */
+  isUnreachable: z.optional(z.literal(true)),
 });
 export type SitePicture = z.infer<typeof sitePictureSchema>;
 

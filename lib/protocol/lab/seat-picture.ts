@@ -30,6 +30,8 @@ const actSchema = z.pick(lessonPictureSchema.shape.act.def.innerType, {
   task: true,
   question: true,
   isForming: true,
+  byHand: true,
+  offlineForMs: true,
 });
 
 /**
@@ -51,8 +53,16 @@ export function seatPictureOf({ teacher, lesson, pods, ...lab }: LabPicture): Se
   };
 }
 
-function actOf({ id, step, task, question, isForming }: z.infer<typeof actSchema>) {
-  return { id, step, task, question, isForming };
+function actOf({ id, step, task, question, isForming, byHand, offlineForMs }: z.infer<typeof actSchema>) {
+  return {
+    id,
+    step,
+    task,
+    question,
+    isForming,
+    ...(byHand && { byHand }),
+    ...(offlineForMs !== undefined && { offlineForMs }),
+  };
 }
 
 function podOf({ id, preset, view, waitingFor, sites, outage, figures, sides }: PodPicture): SeatPod {

@@ -3,7 +3,7 @@ import { hash32 } from "../../kernel/random";
 import { opIdSchema, type PodId, podIdSchema, siteIdSchema } from "../ids";
 import { limits } from "../limits";
 import { operationSchema } from "../operation";
-import { triedSchema } from "./lesson";
+import { actResultSchema, actTaskSchema, triedSchema } from "./lesson";
 
 /**
  * What a seat is to do now: run its city's site of a pod, use a pod as one of its customers, or wait in
@@ -33,7 +33,12 @@ export function seedOf(pod: PodId, openedAtMs: number): number {
 }
 
 /** A seat's place, and the number under which its tab connects from now on. */
-export const placedSchema = z.object({ incarnation: z.int().check(z.gte(1)), place: placeSchema });
+export const placedSchema = z.object({
+  incarnation: z.int().check(z.gte(1)),
+  place: placeSchema,
+  /** The act has just changed, and the server had this seat's whole record of the last one. */
+  isCaughtUp: z.optional(z.boolean()),
+});
 export type Placed = z.infer<typeof placedSchema>;
 
 /** How many other cities it had reached; absent where none. */
@@ -70,6 +75,8 @@ const lossReasonSchema = z.discriminatedUnion("kind", [
   }),
   /** The disk of the site that saved it was lost, and no copy outlived that. */
   z.object({ kind: z.literal("disk-lost"), site: siteIdSchema, copies }),
+  /** The site that saved it stayed unreachable until the act had ended. */
+  z.object({ kind: z.literal("stranded") }),
 ]);
 export type LossReason = z.infer<typeof lossReasonSchema>;
 
@@ -99,5 +106,19 @@ export const seatWordSchema = z.object({
   /** The function that it has tried last in the act under way, where it writes one. */
   tried: z.optional(triedSchema),
   lost: z.array(lostWriteSchema).check(z.maxLength(lossesToldMost)),
+  /** How many lost writes are older than those in `lost`. Absent if the list is complete. */
+  moreLost: z.optional(z.int()),
 });
 export type SeatWord = z.infer<typeof seatWordSchema>;
+
+/** What became of a student's writes in an act that ended while the student was away. */
+export const missedActSchema = z.object({
+  pod: podIdSchema,
+  title: z.string(),
+  does: actTaskSchema.shape.do,
+  saved: z.int(),
+  lost: z.int(),
+  latestLoss: z.nullable(lostWriteSchema),
+  merges: actResultSchema.shape.merges,
+});
+export type MissedAct = z.infer<typeof missedActSchema>;

@@ -9,9 +9,9 @@ import { limits } from "../limits";
 import { type Operation, type Outcome, operationSchema } from "../operation";
 import { type SessionToken, sessionTokenSchema } from "../session-token";
 import type { TraceEvent } from "../trace";
-import type { Tried } from "./lesson";
+import type { HandStep, Tried } from "./lesson";
 import { type LabPicture, linkPictureSchema } from "./picture";
-import { type Placed, placeSchema, type SeatWord } from "./seat";
+import { type MissedAct, type Placed, placeSchema, type SeatWord } from "./seat";
 
 /** Path of every Socket.IO connection; Next serves everything else on the same port. */
 export const socketPath = "/rt";
@@ -26,19 +26,21 @@ export const planes = {
   relay: "/relay",
 } as const;
 
+const secretSchema = z.string().check(z.minLength(16), z.maxLength(128));
+
 /** Proof of who connects; travels in the CONNECT packet, never in a URL. */
 export const socketAuthSchema = z.discriminatedUnion("as", [
   z.object({
     as: z.literal("seat"),
     code: labCodeSchema,
     seatId: seatIdSchema,
-    secret: z.string().check(z.minLength(16), z.maxLength(128)),
+    secret: secretSchema,
     incarnation: z.int().check(z.gte(1)),
   }),
   z.object({
     as: z.literal("console"),
     code: labCodeSchema,
-    key: z.string().check(z.minLength(16), z.maxLength(128)),
+    key: secretSchema,
   }),
   z.object({ as: z.literal("screen"), code: labCodeSchema }),
 ]);
@@ -70,9 +72,15 @@ export type ApiError = {
 /** `POST /api/labs/CODE/seats`: take a free site, or resume a seat this browser holds the secret of. */
 export const claimRequestSchema = z.strictObject({
   seatId: z.optional(seatIdSchema),
-  secret: z.optional(z.string().check(z.minLength(16), z.maxLength(128))),
+  secret: z.optional(secretSchema),
   site: z.optional(siteIdSchema),
   pod: z.optional(podIdSchema),
+  /** Seats that this browser holds in the lab. One that no live tab is using is resumed. */
+  held: z.optional(
+    z
+      .array(z.strictObject({ seatId: seatIdSchema, secret: secretSchema }))
+      .check(z.maxLength(limits.sitesPerPod)),
+  ),
 });
 export type ClaimRequest = z.infer<typeof claimRequestSchema>;
 
@@ -128,7 +136,7 @@ export type SeatReport = z.infer<typeof seatReportSchema>;
 /** What the console (or the server for it) makes a seat do. Answered when it is done. */
 export const operateSchema = z.discriminatedUnion("do", [
   /** Stop like a crashed process: no farewell, links die; `disk: "lost"` wipes the journal first. */
-  z.object({ do: z.literal("crash"), disk: z.enum(["kept", "lost"]) }),
+  z.object({ do: z.literal("crash"), disk: z.enum(["kept", "lost"]), graceful: z.optional(z.boolean()) }),
   z.object({ do: z.literal("restart"), incarnation: z.int().check(z.gte(1)) }),
   z.object({
     do: z.literal("op"),
@@ -201,6 +209,12 @@ export type LabClientEvents = {
     rows: readonly string[],
     stored: (upTo: number) => void,
   ) => void;
+  /** The same for an act that ended while this seat was away. */
+  "late-trace": LabClientEvents["trace"];
+  /** Sent after the last `late-trace`: corrects that act's result. `act` is null if the student saved nothing in it. */
+  "missed-act": (pod: PodId, answer: (reply: { readonly act: MissedAct | null }) => void) => void;
+  /** The student cannot carry out the present `byHand` step, and asks the lab to do it. */
+  assist: (verb: HandStep["do"]) => void;
   /** A fresh incarnation for a restart of the site in the same tab. */
   incarnate: (answer: (incarnation: number) => void) => void;
   /** The seat lets its own site back in, which gives up the writes it holds alone; `refused` says why it may not. */

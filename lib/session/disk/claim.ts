@@ -2,6 +2,7 @@ import * as z from "zod/mini";
 import { err, ok, type Result } from "../../kernel/result";
 import type { Place } from "../../protocol/lab/seat";
 import { type ApiError, apiErrorCodes, type ClaimReply, claimReplySchema } from "../../protocol/lab/wire";
+import { limits } from "../../protocol/limits";
 import type { SeatSecret } from "./vault";
 
 export const apiErrorSchema = z.object({
@@ -15,6 +16,8 @@ export const errorBodySchema = z.object({ error: apiErrorSchema });
 export type Claim = {
   readonly code: string;
   readonly old: SeatSecret | null;
+  /** Seats of this browser that may be resumed if no live tab is using them. */
+  readonly held: readonly SeatSecret[];
   readonly wish: { readonly site?: string; readonly pod?: string };
 };
 
@@ -22,8 +25,13 @@ export type Claim = {
 export type SiteClaim = Omit<ClaimReply, "place"> & Extract<Place, { readonly part: "site" }>;
 
 /** Claims a seat over HTTP. `UNAVAILABLE` where the server could not be asked; that is worth another try. */
-export async function claimSeat({ code, old, wish }: Claim): Promise<Result<ClaimReply, ApiError>> {
-  const body = { ...wish, ...(old === null ? {} : { seatId: old.seatId, secret: old.secret }) };
+export async function claimSeat({ code, old, held, wish }: Claim): Promise<Result<ClaimReply, ApiError>> {
+  const proofOf = ({ seatId, secret }: SeatSecret) => ({ seatId, secret });
+  const body = {
+    ...wish,
+    ...(old && proofOf(old)),
+    ...(held.length > 0 && { held: held.slice(-limits.sitesPerPod).map(proofOf) }),
+  };
   try {
     const answer = await fetch(`/api/labs/${encodeURIComponent(code)}/seats`, {
       method: "POST",

@@ -2,6 +2,7 @@ import { errorBodySchema } from "./claim";
 import { forgetFunction } from "./function-keep";
 import { eraseJournal } from "./journal-idb";
 import { forgetPages } from "./page-keep";
+import { eraseOutbox } from "./trace-outbox";
 import type { Vault } from "./vault";
 
 /** Labs asked about per page load: asking for codes is rate-limited for everybody behind one address. */
@@ -18,7 +19,7 @@ export async function eraseLab(vault: Vault, code: string): Promise<void> {
 export async function eraseSeat(vault: Vault, seatId: string): Promise<void> {
   forgetPages(seatId);
   forgetFunction(seatId);
-  await eraseJournal(seatId).catch(() => {});
+  await Promise.allSettled([eraseJournal(seatId), eraseOutbox(seatId)]);
   await vault.forget(seatId);
 }
 

@@ -270,7 +270,7 @@ export function createJournalOpener(
   };
 }
 
-function within<T>(ms: number, opening: Promise<T>): Promise<T> {
+export function within<T>(ms: number, opening: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => reject(new Error("the database did not open")), ms);
     opening.then(resolve, reject).finally(() => clearTimeout(timer));

@@ -1,6 +1,6 @@
 import { type DBSchema, type IDBPDatabase, openDB } from "idb";
 import * as z from "zod/mini";
-import { labCodeSchema, seatIdSchema } from "../../protocol/ids";
+import { labCodeSchema, podIdSchema, seatIdSchema } from "../../protocol/ids";
 
 const seatSecretSchema = z.object({
   seatId: seatIdSchema,
@@ -8,6 +8,8 @@ const seatSecretSchema = z.object({
   code: labCodeSchema,
   /** Which disk of its site this browser has; absent before the first. */
   disk: z.optional(z.string()),
+  /** The places whose outcome the student has not seen: the present one, and acts that ended during an absence. */
+  unsettled: z.optional(z.array(z.object({ pod: podIdSchema, part: z.enum(["site", "customer"]) }))),
 });
 export type SeatSecret = z.infer<typeof seatSecretSchema>;
 type VaultDb = DBSchema & { seats: { key: string; value: SeatSecret } };

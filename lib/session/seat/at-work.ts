@@ -9,6 +9,7 @@ import { createSeatConnection, type SeatConnection } from "../server/seat-connec
 import { followUpgrade } from "../server/upgrade";
 import type { RunningSeat, Seat } from "../view-model";
 import { createSeatInPlace, type SeatInPlace, type SeatInPlaceOptions } from "./in-place";
+import { createMissedActs, type MissedActs, type UnsettledStore } from "./missed-acts";
 import { createSeatNews, type SeatNews } from "./news";
 import type { PageHost } from "./page-host";
 import { seatViewOf, stateOf, whyNoWrite } from "./view";
@@ -24,6 +25,7 @@ export type SeatAtWork = Omit<Seat, "store" | "look" | "close"> & {
 
 type SeatAtWorkEvents = {
   readonly openDisk: SeatInPlaceOptions["openDisk"];
+  readonly unsettled: UnsettledStore;
   readonly onChange: () => void;
   readonly onOver: (why: OverReason) => void;
   readonly onRefused: (error: ApiError) => void;
@@ -31,6 +33,7 @@ type SeatAtWorkEvents = {
 
 /** After an upgrade each site of a pod has so long for its page to load before the next one's turn. */
 const reloadTurnMs = 2_000;
+const answerRetryMs = 8_000;
 
 /** Connects a claimed seat, and puts it where the server says. */
 export function createSeatAtWork(
@@ -41,12 +44,15 @@ export function createSeatAtWork(
   const { onChange, onOver, onRefused } = events;
   const news = createSeatNews(onChange);
   let left = false;
+  let latestAnswer = 0;
 
   const hears: ConnectionEvents = {
     ...{ ...news.hears, onOver, onRefused },
-    onPlaced({ incarnation, place }) {
+    onPlaced({ incarnation, place, isCaughtUp }) {
       if (isSame(place, here.place) && incarnation === connection.auth().incarnation) return;
       here.leave();
+      if (isCaughtUp === true && here.place.part !== "waiting") missedActs.forget(here.place.pod);
+      missedActs.moved(place, here.site?.flushTrace());
       connection.closeSite();
       news.forgetStory();
       connection.setIncarnation(incarnation);
@@ -66,8 +72,10 @@ export function createSeatAtWork(
     onOperate: (order, done) => here.hears.onOperate(order, done),
   };
   const connection = createSeatConnection(claim, hears);
+  const missedActs = createMissedActs(connection, events.unsettled, onChange);
+  missedActs.moved(claim.place);
   let here = goTo(claim.place);
-  const face = createSeatFace({ claim, freshSeat, news, connection, here: () => here, onChange });
+  const face = createSeatFace({ claim, freshSeat, news, connection, missedActs, here: () => here, onChange });
   const stopReports = every(connection.timing, reportEveryMs, face.report);
   connection.open();
 
@@ -87,9 +95,26 @@ export function createSeatAtWork(
       return here.operations.run(operationOf(deed, task.key, claim.site));
     },
     async answer(index) {
-      const act = face.view()?.act;
-      return act?.question ? ((await connection.answer(act.id, index)) ?? false) : false;
+      const openQuestion = () => {
+        const act = news.picture()?.lesson?.act;
+        return act?.question && act.step === "predict" ? act.id : null;
+      };
+      const act = openQuestion();
+      if (act === null) return false;
+      latestAnswer = index;
+      // The connection can drop just after a question appears, while the seat moves to the new act.
+      const giveUpAt = connection.timing.now() + answerRetryMs;
+      return connection.untilAnswered(async () =>
+        openQuestion() === act && connection.timing.now() < giveUpAt
+          ? connection.answer(act, latestAnswer)
+          : false,
+      );
     },
+    assist() {
+      const step = news.picture()?.lesson?.act?.byHand;
+      if (step !== undefined) connection.assist(step.do);
+    },
+    dismissMissedAct: missedActs.dismiss,
     async tried(tried) {
       const act = face.view()?.act;
       return act == null ? false : ((await connection.tried(act.id, tried)) ?? false);
@@ -139,6 +164,7 @@ function createSeatFace(options: {
   readonly freshSeat: boolean;
   readonly news: SeatNews;
   readonly connection: SeatConnection;
+  readonly missedActs: MissedActs;
   readonly here: () => SeatInPlace;
   readonly onChange: () => void;
 }): SeatFace {
@@ -150,7 +176,13 @@ function createSeatFace(options: {
 
   return {
     view() {
-      last = seatViewOf({ ...options, here: options.here(), clock: connection.clock.info() }) ?? last;
+      last =
+        seatViewOf({
+          ...options,
+          missedAct: options.missedActs.current(),
+          here: options.here(),
+          clock: connection.clock.info(),
+        }) ?? last;
       return last;
     },
     report() {

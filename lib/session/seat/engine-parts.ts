@@ -3,6 +3,7 @@ import { createOneWriter } from "../../engine/one-writer";
 import type { DeciderKind, Parts, PartsNeeded } from "../../engine/parts";
 import { hasMergeCalls } from "../../merge/rules/merge-function";
 import { openMergeCalls } from "../../sandbox/for-rules";
+import { untilLoaded } from "../until-loaded";
 
 type Maker<Table, Kind extends keyof Table> = NonNullable<Table[Kind]>;
 type Modes = { [Kind in ModeKind]?: Maker<Parts["modes"], Kind> };
@@ -44,18 +45,4 @@ export async function loadParts({ modes, deciders, hasFunctions }: PartsNeeded):
       loaded.deciders[kind] ??= await untilLoaded(deciderLoaders[kind]);
     }),
   ]);
-}
-
-/** What could not be loaded, as the server is away, is asked for again after this. */
-const retryMs = 1_000;
-
-/** Loads a part of the page's own code, however long that takes. */
-export async function untilLoaded<T>(load: () => Promise<T>): Promise<T> {
-  for (;;) {
-    try {
-      return await load();
-    } catch {
-      await new Promise((resolve) => setTimeout(resolve, retryMs));
-    }
-  }
 }

@@ -40,6 +40,7 @@ export function createSeatInPlace(options: SeatInPlaceOptions): SeatInPlace {
     timing: connection.timing,
     runtime: () => site?.process()?.running()?.runtime ?? null,
     isFrozen: news.isFrozen,
+    flushTrace: async (): Promise<void> => site?.flushTrace(),
     runOutside: (op) => (place.part !== "site" || isRouted(news, op.key) ? connection.run : null),
     onChange,
   });
@@ -146,6 +147,11 @@ function createSiteOrders(options: SiteOrdersOptions): SiteOrders {
   async function obey(order: Operate): Promise<Result<Outcome | null, string>> {
     switch (order.do) {
       case "crash":
+        if (order.graceful === true) {
+          options.site()?.running()?.runtime.leave();
+          // The server drops a release that arrives together with the disconnect, so a round trip separates them.
+          await connection.askClock();
+        }
         await options.site()?.crash(order.disk);
         return ok(null);
       case "restart":

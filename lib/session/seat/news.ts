@@ -42,9 +42,9 @@ export function createSeatNews(onChange: () => void): SeatNews {
 
   return {
     hears: {
-      onServer(connected) {
+      onServer(connected, sinceMs) {
         server = connected ? "connected" : "away";
-        awaySince = connected ? null : performance.now();
+        awaySince = connected ? null : sinceMs;
         onChange();
       },
       onPicture(next) {

@@ -16,6 +16,8 @@ export type SeatOperations = {
   readonly lines: () => readonly OpLine[];
   /** False once the oldest have been dropped. */
   readonly hasAllLines: () => boolean;
+  /** How many of the student's writes were acknowledged since this time on the page's clock. */
+  readonly savedSince: (ms: number) => number;
 };
 
 /** How long a client waits before an outcome is unknown. */
@@ -28,6 +30,7 @@ export function createSeatOperations(options: {
   readonly runtime: () => Pick<SiteHost<never>, "ask"> | null;
   readonly timing: Timing;
   readonly isFrozen: () => boolean;
+  readonly flushTrace: () => Promise<void>;
   /** Who runs an operation that does not enter at this tab's own site; null for one that does. */
   readonly runOutside: (op: Operation) => ((request: CustomerRequest) => Promise<Outcome | null>) | null;
   readonly onChange: () => void;
@@ -36,6 +39,7 @@ export function createSeatOperations(options: {
   const log = createOpLog();
   const tokens = createSessionTokens(() => performance.now());
   let count = 0;
+  let savedAtMs: number[] = [];
 
   async function run(wanted: Operation, context?: "held"): Promise<Outcome & { readonly tookMs: number }> {
     const startedAt = performance.now();
@@ -47,6 +51,8 @@ export function createSeatOperations(options: {
     const outcome = await outcomeOf();
     const tookMs = performance.now() - startedAt;
     log.ended(opId, outcome, tookMs);
+    if (outcome.status === "ok" && wanted.f !== "get" && savedAtMs.push(startedAt) > 2 * savesKept)
+      savedAtMs = savedAtMs.slice(-savesKept);
     onChange();
     return { ...outcome, tookMs };
 
@@ -76,15 +82,27 @@ export function createSeatOperations(options: {
     return ask({ ...request, op: admitted.value, deadlineMs });
   }
 
-  function ask(request: SiteRequest): Promise<Outcome> {
+  async function ask(request: SiteRequest): Promise<Outcome> {
     const runtime = options.runtime();
-    if (runtime === null) return Promise.resolve(unserved("fail", "SITE_DOWN"));
-    return new Promise((resolve) => askWithin(runtime, options.timing.after, request, resolve));
+    if (runtime === null) return unserved("fail", "SITE_DOWN");
+    const outcome = await new Promise<Outcome>((resolve) =>
+      askWithin(runtime, options.timing.after, request, resolve),
+    );
+    // Nobody hears "saved" before the record of it is durable, or the write could be lost without being counted.
+    if (outcome.status === "ok" && request.op.f !== "get") await options.flushTrace();
+    return outcome;
   }
 
-  return { run, runFor, lines: log.lines, hasAllLines: () => count <= linesKept };
+  return {
+    run,
+    runFor,
+    lines: log.lines,
+    hasAllLines: () => count <= linesKept,
+    savedSince: (ms) => savedAtMs.filter((atMs) => atMs >= ms).length,
+  };
 }
 
+const savesKept = 10_000;
 const linesKept = 100;
 
 /** What this seat's student asked for, newest first. The list is a new one after every change. */

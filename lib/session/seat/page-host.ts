@@ -3,8 +3,8 @@ import type { SharedPage } from "../../net/page";
 import { type SiteId, siteIdSchema } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
 import type { KeptPages } from "../disk/page-keep";
+import { untilLoaded } from "../until-loaded";
 import type { SharedPageView } from "../view-model";
-import { untilLoaded } from "./engine-parts";
 
 /** The two shared pages of one incarnation, on the links' `page` port. */
 export type PageHost = {

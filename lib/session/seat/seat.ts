@@ -3,7 +3,7 @@ import type { ApiError, ClaimReply } from "../../protocol/lab/wire";
 import { unserved } from "../../protocol/operation";
 import { claimSeat, isPassing } from "../disk/claim";
 import { eraseEndedLabs, eraseLab, eraseSeat } from "../disk/housekeeping";
-import { createVault } from "../disk/vault";
+import { createVault, type SeatSecret } from "../disk/vault";
 import { createPacedStore } from "../paced-store";
 import type { OverReason } from "../server/connection";
 import type { Seat, SeatOptions, SeatView } from "../view-model";
@@ -22,7 +22,7 @@ type Life =
 const joining = { phase: "joining", trouble: null } as const;
 
 /**
- * This tab's seat in a lab: claims one (the old one if the fragment names it and its secret is here),
+ * This tab's seat in a lab: claims one (the one that the fragment names, else an idle one of this browser),
  * runs its site, and gives it up when the page goes away. A page that comes back from the browser's
  * back-forward cache claims again, and so is a new incarnation. Create one per page.
  */
@@ -48,12 +48,18 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
     become(joining);
     const wanted = readSeatFragment();
     for (;;) {
-      const kept = wanted === null ? null : await vault.find(wanted);
-      const claimed = await claimSeat({ code, old: kept?.code === code ? kept : null, wish });
+      const old = wanted === null ? null : await vault.find(wanted);
+      const isPlainLink = wanted === null && wish.site === undefined;
+      const held = isPlainLink ? (await vault.all()).filter((seat) => seat.code === code) : [];
+      const claimed = await claimSeat({ code, old: old?.code === code ? old : null, held, wish });
       if (closed) return;
       if (claimed.ok) {
-        const { resumed } = claimed.value;
-        return work(claimed.value, wanted !== null && !resumed, (resumed ? kept?.disk : null) ?? null);
+        const { resumed, seatId } = claimed.value;
+        return work(
+          claimed.value,
+          wanted !== null && !resumed,
+          [old, ...held].find((seat) => seat?.seatId === seatId),
+        );
       }
       if (!isPassing(claimed.error)) return refused(claimed.error);
       become({ phase: "joining", trouble: claimed.error });
@@ -61,12 +67,16 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
     }
   }
 
-  /** `disk`: which disk of its site this browser has. */
-  function work(claim: ClaimReply, freshSeat: boolean, disk: string | null): void {
+  /** `stored`: what this browser knew of the seat before. */
+  function work(claim: ClaimReply, freshSeat: boolean, stored: SeatSecret | null | undefined): void {
     const { seatId, secret } = claim;
-    const kept = { seatId, secret, code: claim.code };
-    let held = disk;
-    const isKept = vault.keep(held === null ? kept : { ...kept, disk: held });
+    let kept: SeatSecret = { ...stored, seatId, secret, code: claim.code };
+    let isKept = vault.keep(kept);
+    function keep(change: Partial<SeatSecret>): Promise<void> {
+      kept = { ...kept, ...change };
+      isKept = isKept.then(() => vault.keep(kept));
+      return isKept;
+    }
     void isKept.then(() => eraseEndedLabs(vault, code));
     writeSeatFragment(seatId);
     const started = createSeatAtWork(claim, freshSeat, {
@@ -74,10 +84,10 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
       async openDisk(name, wipe) {
         await isKept;
         // A disk without a name is of a version that gave a seat only one.
-        if (held !== null && name !== held) await wipe();
-        held = name;
-        await vault.keep({ ...kept, disk: name });
+        if (kept.disk !== undefined && name !== kept.disk) await wipe();
+        await keep({ disk: name });
       },
+      unsettled: { get: () => kept.unsettled ?? [], set: (unsettled) => void keep({ unsettled }) },
       onRefused: (error) => {
         if (error.ended === true) over("lab-ended", seatId);
         else if (error.code === "SEAT_TAKEN") over("superseded", seatId);
@@ -117,6 +127,8 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
     perform: async (deed) => atWork()?.perform(deed) ?? notJoined,
     answer: async (index) => (await atWork()?.answer(index)) ?? false,
     tried: async (tried) => (await atWork()?.tried(tried)) ?? false,
+    assist: () => atWork()?.assist(),
+    dismissMissedAct: () => atWork()?.dismissMissedAct(),
     crash: async (disk) => {
       await atWork()?.crash(disk);
       store.fresh();

@@ -3,11 +3,13 @@ import { makeAhead } from "../../net/rtc-path";
 import type { Timing } from "../../net/timing";
 import { type FaultState, noFaults } from "../../protocol/faults";
 import { createRecorder, type Recorder } from "../../runtime/recorder";
+import type { RecordedEvent } from "../../runtime/shipping";
 import { reasonOf, type SiteStop } from "../../runtime/site-host";
 import { inspectionOf } from "../../runtime/site-inspection";
 import { createSiteProcess, type Ready, type SiteProcess } from "../../site/site-process";
 import type { SiteClaim } from "../disk/claim";
 import { createJournalOpener, type JournalOpener } from "../disk/journal-idb";
+import { openTraceOutbox, type TraceOutbox } from "../disk/trace-outbox";
 import type { ConnectionEvents, OverReason, Peers } from "../server/connection";
 import type { SeatConnection } from "../server/seat-connection";
 import { loadParts } from "./engine-parts";
@@ -27,6 +29,10 @@ export type SeatSite = {
   readonly recorder: () => Recorder | null;
   /** False while the page is still busy with having started it. */
   readonly isCalm: () => boolean;
+  /** Since when an injected fault has isolated the site, on the page's clock; null if none does. */
+  readonly isolatedSince: () => number | null;
+  /** Resolves when everything that the site has recorded so far would survive the page. */
+  readonly flushTrace: () => Promise<void>;
   readonly leave: () => void;
 };
 
@@ -58,6 +64,8 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
   let begun = false;
   let left = false;
   let isCalm = false;
+  let isolatedSince: number | null = null;
+  const outbox = openTraceOutbox(claim.seatId, claim.pod);
   let stopWatching = () => {};
   const makePeer = createPeerMaker(claim.iceServers);
   const peersAhead = makePeer === null ? null : makeAhead(makePeer);
@@ -67,14 +75,15 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
     begun = true;
     const opener = createJournalOpener(claim, news.notice);
     const diskReady = options.openDisk(claim.disk, opener.wipe);
-    const firstE = (await untilAnswered(() => connection.askStored(claim.pod))) + 1;
+    const received = await untilAnswered(() => connection.askStored(claim.pod));
+    const unsent = await outbox.restore(received);
     await untilAnswered(async () => {
       if (!clock.synced()) await connection.syncClock();
       return clock.synced() ? true : null;
     });
     await diskReady;
     if (left) return;
-    const startedRecorder = startRecorder(options, firstE);
+    const startedRecorder = startRecorder(options, outbox, received, unsent);
     recorder = startedRecorder;
     process = createSiteProcess({
       prepare: (incarnation) => prepare(incarnation, opener, startedRecorder),
@@ -128,6 +137,7 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
       },
       onFaults(next, confirm) {
         faults = next;
+        isolatedSince = next.isolated.includes(claim.site) ? (isolatedSince ?? performance.now()) : null;
         process?.running()?.setFaults(next);
         confirm();
         void begin();
@@ -140,6 +150,8 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
     process: () => process,
     recorder: () => recorder,
     isCalm: () => isCalm,
+    isolatedSince: () => isolatedSince,
+    flushTrace: outbox.flush,
     leave() {
       left = true;
       stopWatching();
@@ -147,24 +159,40 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
       peersAhead?.close();
       recorder?.flush();
       recorder?.close();
+      void outbox.close();
     },
   };
 }
 
-function startRecorder({ claim, news, connection }: SeatSiteOptions, firstE: number): Recorder {
+function startRecorder(
+  { claim, news, connection }: SeatSiteOptions,
+  outbox: TraceOutbox,
+  received: number,
+  unsent: readonly RecordedEvent[],
+): Recorder {
   const { clock, timing } = connection;
   const recorder = createRecorder({
     site: claim.site,
     index: claim.index,
-    firstE,
+    firstE: received + unsent.length + 1,
+    unsent,
     timing,
     time: () => {
       const { wallMs, errMs } = clock.observed();
       return { atMs: wallMs - claim.openedAtMs, errMs, wallMs: clock.now().wall };
     },
-    ship: (batch, rows) => connection.trace(claim.pod, batch, rows, recorder.stored),
+    ship: (batch, rows) =>
+      connection.trace(claim.pod, batch, rows, (upTo) => {
+        recorder.stored(upTo);
+        outbox.stored(upTo);
+      }),
     line: connection.line,
-    onEvent: news.tell,
+    onEvent(event, row) {
+      outbox.add({ event, row });
+      // These change what the journal holds. Other events go to disk with them, or before a client is answered.
+      if (event.kind === "apply" || event.kind === "discard") void outbox.flush();
+      news.tell(event);
+    },
     onSkipped: news.count,
   });
   return recorder;

@@ -3,10 +3,11 @@ import { haveSameNames, isInside } from "../../kernel/changes";
 import { taskAt } from "../../lesson/deeds";
 import { errorCodes } from "../../protocol/error-code";
 import type { SiteId } from "../../protocol/ids";
-import type { SeatWord } from "../../protocol/lab/seat";
+import type { MissedAct } from "../../protocol/lab/seat";
 import type { SeatPicture, SeatPod } from "../../protocol/lab/seat-picture";
 import type { ClaimReply } from "../../protocol/lab/wire";
 import type { CustomerSeat, RunningSeat, SeatAct, SeatView, SharedPageView, SiteSeat } from "../view-model";
+import { offlineOf, promptOf } from "./hands-on";
 import type { SeatInPlace } from "./in-place";
 import type { SeatNews } from "./news";
 import type { TabSite } from "./tab-site";
@@ -17,6 +18,7 @@ type SeatViewParts = {
   readonly freshSeat: boolean;
   readonly news: SeatNews;
   readonly here: SeatInPlace;
+  readonly missedAct: MissedAct | null;
   readonly clock: SiteSeat["clock"];
 };
 
@@ -27,7 +29,7 @@ export function seatViewOf(parts: SeatViewParts): RunningSeat | null {
   const { claim, news, here, clock } = parts;
   const picture = news.picture();
   const facts = factsOf(parts);
-  const cannotAsk = facts.server === "away" ? "The lab server is away." : null;
+  const cannotAsk = facts.server === "away" ? "The lab server is unreachable." : null;
   if (here.place.part === "waiting") {
     return { ...facts, part: "waiting", pod: null, cannotWrite: "The first act has not begun." };
   }
@@ -51,7 +53,7 @@ export function seatViewOf(parts: SeatViewParts): RunningSeat | null {
   };
 }
 
-function factsOf({ claim, freshSeat, news, here }: SeatViewParts): Facts {
+function factsOf({ claim, freshSeat, news, here, missedAct }: SeatViewParts): Facts {
   const { code, title, site, city, seatId } = claim;
   const picture = news.picture();
   const { frozen = false, locked = false } = picture ?? {};
@@ -61,7 +63,10 @@ function factsOf({ claim, freshSeat, news, here }: SeatViewParts): Facts {
     ...news.shown(),
     lab: { code, title, frozen, locked },
     ...{ site, city, seatId, freshSeat, picture, podPicture },
-    act: actOf(site, picture, podPicture, news.word()),
+    act: actOf(site, podPicture, news),
+    offline: offlineOf(news, here),
+    missedAct,
+    lostCount: news.word().lost.length + (news.word().moreLost ?? 0),
     lost: news.word().lost,
     ops: here.operations.lines(),
     hasAllOps: here.operations.hasAllLines() && !(claim.resumed && here.place === claim.place),
@@ -90,23 +95,20 @@ export function whyNoWrite(
   if (state === "crashed") return "This site is down.";
   if (news.isFrozen()) return errorCodes.FROZEN;
   if (state === "paused") return "This site is paused: it handles nothing until it is resumed.";
-  if (engine !== null && news.shown().server === "away") return `${engine} The lab server is away.`;
+  if (engine !== null && news.shown().server === "away") return `${engine} The lab server is unreachable.`;
   return engine;
 }
 
 /** What the act under way asks of the seat of a city; null while there is none. */
-function actOf(
-  city: SiteId,
-  picture: SeatPicture | null,
-  pod: SeatPod | null,
-  { answer, tried }: SeatWord,
-): SeatAct | null {
-  const act = picture?.lesson?.act ?? null;
+function actOf(city: SiteId, pod: SeatPod | null, news: SeatNews): SeatAct | null {
+  const { answer, tried } = news.word();
+  const act = news.picture()?.lesson?.act ?? null;
   if (act === null) return null;
   const { id, step, question, isForming } = act;
   const side = pod?.sides.find(({ cities }) => cities.includes(city)) ?? null;
   return {
     ...{ id, step, task: taskAt(act.task, city), isForming, question, answer, tried: tried ?? null },
+    prompt: promptOf(city, news),
     side: side === null ? null : { name: side.name, cities: side.cities },
   };
 }

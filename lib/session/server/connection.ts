@@ -9,7 +9,14 @@ import {
 import { type FaultState, faultStateSchema } from "../../protocol/fault-state";
 import { type PodId, podIdSchema, siteIdSchema } from "../../protocol/ids";
 import type { Tried } from "../../protocol/lab/lesson";
-import { type Placed, placedSchema, type SeatWord, seatWordSchema } from "../../protocol/lab/seat";
+import {
+  type MissedAct,
+  missedActSchema,
+  type Placed,
+  placedSchema,
+  type SeatWord,
+  seatWordSchema,
+} from "../../protocol/lab/seat";
 import { type SeatPicture, seatPictureSchema } from "../../protocol/lab/seat-picture";
 import {
   type ApiError,
@@ -30,9 +37,10 @@ import {
   signalSchema,
 } from "../../protocol/lab/wire";
 import { limits } from "../../protocol/limits";
-import { type Outcome, outcomeSchema } from "../../protocol/operation";
+import { type Outcome, outcomeSchema, unserved } from "../../protocol/operation";
 import type { TraceEvent } from "../../protocol/trace";
 import { faultEventSchema } from "../../protocol/trace-stamp";
+import type { RecordedEvent } from "../../runtime/shipping";
 import { isPassing } from "../disk/claim";
 import { checked, openManager, openPlane, refusalOf } from "./plane";
 
@@ -54,7 +62,8 @@ export type OverReason = z.infer<typeof overSchema>;
 
 /** What the server says to a seat. Everything has been checked. */
 export type ConnectionEvents = {
-  readonly onServer: (connected: boolean) => void;
+  /** `sinceMs` is on the page's clock: a dead connection may be noticed seconds after its last packet. */
+  readonly onServer: (connected: boolean, sinceMs: number) => void;
   readonly onVersion: (version: unknown) => void;
   /** The server refuses this seat for good; it will not be asked again. */
   readonly onRefused: (error: ApiError) => void;
@@ -88,6 +97,10 @@ export type Connection = {
   readonly trace: LabClientEvents["trace"];
   /** Number of the last trace event of this site that the server holds; null where it did not answer in time. */
   readonly askStored: (pod: PodId) => Promise<number | null>;
+  /** Uploads events of a finished act; resolves to the last number that the server has. */
+  readonly lateTrace: (pod: PodId, batch: readonly RecordedEvent[]) => Promise<number | null>;
+  readonly missedAct: (pod: PodId) => Promise<{ readonly act: MissedAct | null } | null>;
+  readonly assist: LabClientEvents["assist"];
   readonly incarnate: () => Promise<number | null>;
   /** Asks that this site be let back in; null where nobody answered. */
   readonly rejoin: () => Promise<{ readonly refused: string | null } | null>;
@@ -106,6 +119,7 @@ export type Connection = {
 const ackMs = 3_000;
 /** An operation is answered within its own timeout, which is longer than that of a question. */
 const runMs = 6_000;
+const missedReplySchema = z.object({ act: z.nullable(missedActSchema) });
 const rejoinSchema = z.object({ refused: z.nullable(z.string()) });
 
 /** While the connection is down messages are dropped, not buffered: they would be out of date when it is back. */
@@ -120,8 +134,12 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
   const edge = openPlane<EdgeServerEvents, Record<string, never>>(manager, "edge", auth);
   const bad = (name: string) => () => events.onBad(name);
 
-  control.on("connect", () => events.onServer(true));
-  control.on("disconnect", () => events.onServer(false));
+  let lastPacketMs = 0;
+  manager.on("packet", () => {
+    lastPacketMs = performance.now();
+  });
+  control.on("connect", () => events.onServer(true, performance.now()));
+  control.on("disconnect", () => events.onServer(false, lastPacketMs));
   control.on("version", events.onVersion);
   control.on("connect_error", (error) => {
     const refusal = refusalOf(error);
@@ -187,10 +205,25 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     line: () => control.id ?? null,
     trace: (...batch) => void (control.connected && control.emit("trace", ...batch)),
     askStored: (pod) => ask(z.int().check(z.gte(0)), (answer) => control.emit("trace", pod, [], [], answer)),
+    lateTrace: (pod, batch) =>
+      ask(z.int(), (answer) =>
+        control.emit(
+          "late-trace",
+          pod,
+          batch.map(({ event }) => event),
+          batch.map(({ row }) => row),
+          answer,
+        ),
+      ),
+    missedAct: (pod) => ask(missedReplySchema, (answer) => control.emit("missed-act", pod, answer)),
+    assist: (verb) => void (control.connected && control.emit("assist", verb)),
     incarnate: () => ask(z.int().check(z.gte(1)), (answer) => control.emit("incarnate", answer)),
     rejoin: () => ask(rejoinSchema, (answer) => control.emit("rejoin", answer)),
     tellDiskLost: () => ask(z.literal(true), (answer) => control.emit("disk-lost", () => answer(true))),
-    run: (request) => ask(outcomeSchema, (answer) => control.emit("run", request, answer), runMs),
+    run: async (request) =>
+      control.connected
+        ? ask(outcomeSchema, (answer) => control.emit("run", request, answer), runMs)
+        : unserved("fail", "UNREACHABLE", "This page cannot reach the lab server."),
     answer: (act, index) => ask(z.boolean(), (answer) => control.emit("answer", { act, index }, answer)),
     tried: (act, tried) => ask(z.boolean(), (answer) => control.emit("tried", { act, tried }, answer)),
     askClock: () => ask(z.number(), (answer) => control.emit("clock", answer)),

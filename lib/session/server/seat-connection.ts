@@ -28,12 +28,12 @@ export function createSeatConnection(claim: ClaimReply, events: ConnectionEvents
   const auth = () => ({ as: "seat", code, seatId, secret, incarnation }) as const;
   const connection = createConnection(auth, {
     ...events,
-    onServer(connected) {
+    onServer(connected, sinceMs) {
       if (connected) {
         clock.resync();
         void sync.burst();
       }
-      events.onServer(connected);
+      events.onServer(connected, sinceMs);
     },
   });
   const sync = createClockSync(clock, connection.askClock, timing);

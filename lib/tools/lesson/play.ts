@@ -7,6 +7,7 @@ import { must } from "../../kernel/assert";
 import { randomStream } from "../../kernel/random";
 import { err, ok, type Result } from "../../kernel/result";
 import { truthOf } from "../../lesson/answers";
+import { offlineForMs } from "../../lesson/by-hand";
 import { conduct } from "../../lesson/conductor";
 import { botOperation, findOf, hasDeeds, orderOf } from "../../lesson/deeds";
 import type { Formation } from "../../lesson/formation";
@@ -141,6 +142,7 @@ function goThrough(
   const use = {
     customers: new Map(formation.customers.map(({ site, servedBy }) => [site, servedBy])),
     isRouted: act.task.by === "route",
+    isHandsOn: offlineForMs(act) !== null,
   };
   const picture = () => pictureNow(world, plan.value.sites, watch.read(), use);
   world.schedule.runUntil(askedMs);

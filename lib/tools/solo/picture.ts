@@ -11,7 +11,7 @@ import type { World } from "../../sim/world";
 const pod = "pod-1" as PodId;
 
 /** Who uses a pod from outside, as whose customer, and whether they find their way there by themselves. */
-type PodUse = Pick<PodNow, "customers" | "isRouted">;
+type PodUse = Pick<PodNow, "customers" | "isRouted" | "isHandsOn">;
 const nobody: PodUse = { customers: new Map(), isRouted: false };
 
 /** A simulated pod as every screen draws one. */

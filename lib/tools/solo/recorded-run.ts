@@ -1,6 +1,7 @@
 import { checksOf } from "../../history/checks/checks";
 import { inCausalOrder } from "../../history/in-order";
 import { operationsOf, recordedOperation } from "../../history/operations";
+import { withAbsencesResolved } from "../../history/outages/absences";
 import { type Stops, stopsOf } from "../../history/space-time/losses";
 import { createSpaceTime, type SpaceTime } from "../../history/space-time/space-time";
 import { must } from "../../kernel/assert";
@@ -51,7 +52,7 @@ const picturesMost = 1200;
 /** Plays a recording through and keeps what was to be seen. */
 export function createRecordedRun(recording: RecordedPod): RecordedRun {
   const { header } = recording;
-  const events = untilTheyLeft(inCausalOrder(recording.events));
+  const events = withAbsencesResolved(untilTheyLeft(inCausalOrder(recording.events)));
   const places = header.sites.map(cityNamed);
   const endMs = Math.max(1, lastMsOf(events));
   const everyMs = Math.ceil(endMs / picturesMost / stripMs) * stripMs;

@@ -1,23 +1,16 @@
-import { mergedOf } from "../../../lib/history/act/merged";
 import { unreachable } from "../../../lib/kernel/assert";
-import { canonicalJson } from "../../../lib/kernel/json";
-import { verdictOf } from "../../../lib/lesson/answers";
 import { conduct } from "../../../lib/lesson/conductor";
 import type { Formation } from "../../../lib/lesson/formation";
-import type { Act } from "../../../lib/lesson/schema";
-import type { ActRun, LessonCommand, LessonEvent, LessonEventOf, Progress } from "../../../lib/lesson/state";
-import { chosenSystem } from "../../../lib/lesson/system-words";
-import { taskOf } from "../../../lib/lesson/written";
-import type { Cluster } from "../../../lib/protocol/cluster";
-import type { PodId, SeatId } from "../../../lib/protocol/ids";
-import type { ActResult, Tried } from "../../../lib/protocol/lab/lesson";
+import type { LessonCommand, LessonEvent, LessonEventOf, Progress } from "../../../lib/lesson/state";
+import type { PodId, SeatId, SiteId } from "../../../lib/protocol/ids";
+import type { Tried } from "../../../lib/protocol/lab/lesson";
 import { cityOf } from "../../catalogue";
 import type { ServerClock } from "../../clock";
-import { inspectSites } from "../../pod/connections";
 import type { Pod } from "../../pod/pod";
 import { runForPod } from "../pod-verbs";
 import type { Seating } from "../seating";
-import { type ClassState, type LabLog, podOf, type SeatState } from "../state";
+import { type ClassState, type LabLog, type LabState, podOf, type SeatState } from "../state";
+import { createResults } from "./results";
 
 /** Where the teacher leads the class. */
 type Lead =
@@ -33,8 +26,8 @@ export type Conductor = {
   readonly answer: (seat: SeatId, act: string, index: number) => boolean;
   /** The same for a function that the seat has tried. */
   readonly tried: (seat: SeatId, act: string, tried: Tried) => boolean;
-  /** Its page has gone. Unless it is soon back, its answer to an open question no longer counts. */
-  readonly left: (seat: SeatId) => void;
+  /** A student asks the lab to carry out the present `byHand` step for their site. */
+  readonly assist: (site: SiteId, verb: string) => void;
   readonly close: () => void;
 };
 
@@ -57,37 +50,21 @@ type ConductorOptions = {
 const tickMs = 200;
 /** So long an act waits for whoever has just taken a seat. */
 const arriveByMs = 3_000;
-/** A page that is loaded anew, by its student or for an upgrade, is back within so long. */
-const backByMs = 15_000;
-/** How often the figures of an act are stored while its result is shown. */
-const measureMs = 1_000;
-/**
- * How long after the repair the result may still change, while sites exchange what they missed. Later votes do not
- * count.
- */
-const settledMs = 10_000;
-/** So long a result waits for sites that are still merging: what stands halfway through is no result. */
-const mergedByMs = 12_000;
-
 /**
  * `lib/lesson` decides what happens, this makes it so. Its events are in the lab's log, so that a server that
  * was killed goes on in the same step; what they command is done when they happen, and not again.
  */
 export function createConductor(options: ConductorOptions): Conductor {
   const { log, clock, seating } = options;
-  let measuredAt = Number.NEGATIVE_INFINITY;
   let isClosed = false;
-  /** What the cities said of the key that the class's own function merges, and in which round that was. */
-  let merged: {
-    readonly round: number;
-    readonly told: ReturnType<typeof mergedOf>;
-    readonly stands: boolean;
-  } | null = null;
   /** One command after the other, whoever gave it. */
   let doing: Promise<void> = Promise.resolve();
   let cancel = clock.after(tickMs, tick);
-  /** Since when each seat whose page has gone is waited for. */
-  const awaySince = new Map<SeatId, number>();
+  const results = createResults({
+    ...options,
+    running,
+    onMeasured: (event) => void (isClosed || happen(event)),
+  });
 
   function running(): ClassState {
     const running = log.state().class;
@@ -138,6 +115,12 @@ export function createConductor(options: ConductorOptions): Conductor {
         // Not awaited: faults of the same moment must not wait for the tabs that confirm the first of them.
         if (pod !== undefined) void runForPod(options, pod, command.verb).catch(options.onError);
         return;
+      case "note": {
+        const { verb, site } = command;
+        const text = `${cityOf(site).city} carried out the step "${verb}" by hand.`;
+        pod?.trace.record("coordinator", { kind: "note", text, byHand: { verb, site } });
+        return;
+      }
       default:
         unreachable(command);
     }
@@ -153,79 +136,22 @@ export function createConductor(options: ConductorOptions): Conductor {
 
   function tick(): void {
     cancel = clock.after(tickMs, tick);
-    forgetWhoLeft();
+
     const { way } = running();
     const [pod] = options.pods();
     // After a restart of the server the act waits until its whole trace has been read again: its next step may depend
     // on it.
     if (way.run === null || pod === undefined || !pod.isComplete()) return;
-    happen({ type: "tick", atMs: clock.wall(), progress: progressOf(pod) });
-    if (clock.now() - measuredAt >= measureMs) measureIfShown();
+    happen({ type: "tick", atMs: clock.wall(), progress: progressOf(pod, log.state()) });
+    results.refresh();
   }
 
-  function measureIfShown(): void {
-    const { lesson, way } = running();
-    const { run } = way;
-    const [pod] = options.pods();
-    const act = lesson.acts[run?.index ?? -1];
-    if (run?.step !== "explain" || act === undefined || pod === undefined) return;
-    if (isSettled(act, run) || isMerging(act, run, pod)) return;
-    measuredAt = clock.now();
-    if (act.runs === undefined) measure();
-    // What the class's function made is the result: there is none before the cities have told.
-    else
-      void askMerged(act, pod, run.round)
-        .then(() => !isClosed && running().way.run?.round === run.round && measure())
-        .catch(options.onError);
-  }
-
-  function isSettled({ id }: Act, { step, sinceMs, round }: ActRun): boolean {
-    const hasResult = running().way.results[id]?.round === round;
-    return step === "explain" && clock.wall() - sinceMs > settledMs + (hasResult ? 0 : mergedByMs);
-  }
-
-  function isMerging({ heal }: Act, { sinceMs }: ActRun, pod: Pod): boolean {
-    return heal && clock.wall() - sinceMs < mergedByMs && !pod.hasCaughtUp(sinceMs);
-  }
-
-  function forgetWhoLeft(): void {
-    for (const [seat, sinceMs] of awaySince) {
-      if (clock.now() - sinceMs < backByMs) continue;
-      awaySince.delete(seat);
-      if (!present().some(({ seatId }) => seatId === seat)) happen({ type: "left", seat });
-    }
-  }
-
-  /** What the act has come to so far; late evidence may still change it. */
-  function measure(): void {
-    const { lesson, way } = running();
-    const [pod] = options.pods();
-    const act = lesson.acts[way.run?.index ?? -1];
-    if (way.run === null || act === undefined || pod === undefined) return;
-    if (isSettled(act, way.run)) return;
-    const { round } = way.run;
-    const result = {
-      ...actResultOf(act, way.run, pod, podOf(log.state(), pod.id).cluster),
-      ...(merged?.round === round && merged.told !== null && { merged: merged.told.value }),
-    };
-    const known = way.results[act.id];
-    if (known?.round === way.run.round && JSON.stringify(known.result) === JSON.stringify(result)) return;
-    happen({ type: "measured", act: act.id, round: way.run.round, result });
-  }
-
-  /** Asks the cities for the merged value until all agree on one. That one stands, whatever is written afterwards. */
-  async function askMerged(act: Act, pod: Pod, round: number): Promise<void> {
-    const stands = () => merged?.round === round && merged.stands;
-    if (stands()) return;
-    const found = await inspectSites(pod, podOf(log.state(), pod.id).sites);
-    if (stands()) return;
-    const told = mergedOf(found, taskOf(act).key, pod.act().takenOut);
-    merged = { round, told, stands: told?.isAgreed === true && found.length >= pod.awake().length };
-  }
-
-  /** A bot that stands in for a student is not that student. */
+  /** A phone that has gone offline keeps its socket for a few seconds, and must not be counted on. */
   function present(): readonly SeatState[] {
-    return log.state().seats.filter(({ seatId, hasStandIn }) => seating.isHere(seatId) && !hasStandIn);
+    const unreachable = options.pods()[0]?.reachability.unreachable() ?? [];
+    return log
+      .state()
+      .seats.filter(({ seatId, site }) => seating.isHere(seatId) && !unreachable.includes(site));
   }
 
   function here(): LessonEventOf<"next">["here"] {
@@ -261,8 +187,8 @@ export function createConductor(options: ConductorOptions): Conductor {
 
   function isSomebodyComing(): boolean {
     const sinceMs = clock.wall() - arriveByMs;
-    return log.state().seats.some(({ seatId, joinedAtMs, hasStandIn }) => {
-      return joinedAtMs >= sinceMs && !hasStandIn && !seating.isHere(seatId);
+    return log.state().seats.some(({ seatId, joinedAtMs }) => {
+      return joinedAtMs >= sinceMs && !seating.isHere(seatId);
     });
   }
 
@@ -278,10 +204,10 @@ export function createConductor(options: ConductorOptions): Conductor {
       if (isForming(lead)) await arrivals();
       await options.pods()[0]?.recall();
       // An act that is left keeps what it has come to.
-      if (isForming(lead) || lead.type === "back" || lead.type === "choose") measure();
+      if (isForming(lead) || lead.type === "back" || lead.type === "choose") results.measure();
       const round = running().way.run?.round;
       const refused = happen(eventOf(lead));
-      if (running().way.run?.round === round) measureIfShown();
+      if (running().way.run?.round === round) results.refresh();
       if (refused === null) options.show();
       await doing;
       return refused;
@@ -298,7 +224,7 @@ export function createConductor(options: ConductorOptions): Conductor {
       happen({ type: "tried", seat, act, tried });
       return running().way.written[act]?.[seat] !== undefined;
     },
-    left: (seat) => void awaySince.set(seat, clock.now()),
+    assist: (site, verb) => void happen({ type: "assist", site, do: verb }),
     close() {
       isClosed = true;
       cancel();
@@ -307,23 +233,12 @@ export function createConductor(options: ConductorOptions): Conductor {
 }
 
 /** How the pod of an act is doing, as its lesson asks before it breaks anything. */
-export function progressOf(pod: Pod): Progress {
+export function progressOf(pod: Pod, lab: LabState): Progress {
   const leader = pod.coordinator.snapshot().view.primary;
-  return { leader, isReady: pod.isAtWork(), savedBy: pod.savedBy() };
-}
-
-/**
- * What the act has come to so far, and which answer to its question that makes true. `formed` is the system that the
- * act began with: a teacher may have taken another one to the class.
- */
-function actResultOf(act: Act, run: ActRun, pod: Pod, formed: Cluster): ActResult {
-  const { result, measures } = pod.act();
-  const { cluster } = pod.coordinator.snapshot().view;
-  const isOwn = canonicalJson(cluster) !== canonicalJson(formed);
-  return {
-    ...result,
-    // What an act promises holds for its own system.
-    ...verdictOf(isOwn ? { ...act, expect: [] } : act, run, measures),
-    ...(isOwn && { system: chosenSystem(cluster) }),
+  const failed = {
+    unreachable: [...pod.reachability.unreachable()],
+    crashed: [...pod.attendance.crashed()],
+    isolated: podOf(lab, pod.id).faults.isolated,
   };
+  return { leader, isReady: pod.isAtWork(), savedBy: pod.savedBy(), failed };
 }

@@ -3,10 +3,10 @@ import type { SeatId } from "../../../lib/protocol/ids";
 import type { ActTask } from "../../../lib/protocol/lab/lesson";
 import type { Bots } from "../../bots/bots";
 import type { ServerClock } from "../../clock";
-import type { Seating } from "../seating";
-import { actPod, type LabLog, type LabState, type SeatState } from "../state";
+import type { Claimed, Seating } from "../seating";
+import type { LabLog, LabState, SeatState } from "../state";
 
-/** The bots of one lab: those that the teacher asked for, and those that stand in for students. */
+/** The bots of one lab. They have cities of their own, and never run an absent student's site. */
 export type Crowd = {
   /** Null when so many have joined, else why there are fewer. */
   readonly add: (count: number) => Promise<string | null>;
@@ -15,13 +15,9 @@ export type Crowd = {
   readonly close: () => void;
 };
 
-/**
- * How often it is checked that every seat has a student or a bot. After a restart of the server all bots are started
- * anew.
- */
+/** How often lost bots are looked for. After a server restart all of them have to be started again. */
 const lookEveryMs = 1_000;
-const studentAwayMs = 3_000;
-/** More patience with a bot than with a student: the thread of bots may still be starting. */
+/** The thread of bots may take this long to start. */
 const botAwayMs = 10_000;
 
 export function createCrowd(options: {
@@ -42,33 +38,30 @@ export function createCrowd(options: {
     cancel = clock.after(lookEveryMs, look);
     for (const seat of log.state().seats) {
       const { seatId } = seat;
-      if (seat.hasStandIn && !isMissed(seat)) bots.tell({ do: "leave", seat: seatId });
-      if (seating.isHere(seatId) || !isMissed(seat)) awaySince.delete(seatId);
+      if (!seat.isBot || seating.isHere(seatId)) awaySince.delete(seatId);
       else if (isAwayTooLong(seat)) void fill(seat).catch(options.onError);
     }
   }
 
-  /** Whether a bot must run this city while its student is away: it is a bot's own, or a site of an act's cluster. */
-  function isMissed(seat: SeatState): boolean {
-    if (seat.isBot) return true;
-    const lab = log.state();
-    const pod = actPod(lab);
-    return pod !== null && pod.sites.length > 1 && pod.sites.includes(seat.site);
-  }
-
-  function isAwayTooLong({ seatId, isBot, hasStandIn }: SeatState): boolean {
+  function isAwayTooLong({ seatId }: SeatState): boolean {
     const since = awaySince.get(seatId) ?? clock.now();
-    const isTooLong = clock.now() - since >= (isBot || hasStandIn ? botAwayMs : studentAwayMs);
+    const isTooLong = clock.now() - since >= botAwayMs;
     awaySince.set(seatId, isTooLong ? clock.now() : since);
     return isTooLong;
   }
 
+  /** The first bot starts the thread, which has not heard of the task yet. */
+  function join(claim: Claimed): void {
+    bots.tell({ do: "join", claim });
+    bots.tell({ do: "task", lab: code, task: taskOf(log.state()) });
+  }
+
   /** A new bot has an empty disk, so the coordinator must forget what the site held. */
   async function fill(seat: SeatState): Promise<void> {
-    const claim = await seating.lend(seat.seatId, bots.secret);
+    const claim = await seating.reclaimForBot(seat.seatId, bots.secret);
     if (claim === null) return;
     await seating.podOf(seat.seatId)?.coordinator.forget(seat.site);
-    bots.tell({ do: "join", claim });
+    join(claim);
   }
 
   return {
@@ -78,7 +71,7 @@ export function createCrowd(options: {
         if (!claimed.ok)
           return n === 0 ? claimed.error.message : `${n} bots have joined; there is no free city for more.`;
         awaySince.set(claimed.value.seatId, clock.now());
-        bots.tell({ do: "join", claim: claimed.value });
+        join(claimed.value);
       }
       return null;
     },
@@ -94,8 +87,7 @@ export function createCrowd(options: {
     },
     close() {
       cancel();
-      for (const { seatId, isBot, hasStandIn } of log.state().seats)
-        if (isBot || hasStandIn) bots.tell({ do: "leave", seat: seatId });
+      for (const { seatId, isBot } of log.state().seats) if (isBot) bots.tell({ do: "leave", seat: seatId });
     },
   };
 }

@@ -2,9 +2,10 @@ import type { CityCounts } from "../../../lib/history/act/by-city";
 import { lossesFor } from "../../../lib/history/act/losses";
 import { lessonPicture, teacherPicture } from "../../../lib/lesson/picture";
 import type { Act } from "../../../lib/lesson/schema";
+import { sitesAtLeast } from "../../../lib/lesson/sizes";
 import { type LessonState, lobby, type Progress } from "../../../lib/lesson/state";
 import type { SeatId, SiteId } from "../../../lib/protocol/ids";
-import type { CityPicture } from "../../../lib/protocol/lab/lesson";
+import type { CityPicture, TeacherPicture } from "../../../lib/protocol/lab/lesson";
 import type { LabPicture } from "../../../lib/protocol/lab/picture";
 import { type LostWrite, lossesToldMost, type SeatWord } from "../../../lib/protocol/lab/seat";
 import { cityOf } from "../../catalogue";
@@ -19,7 +20,7 @@ export function classPicture(
   lab: LabState,
   seating: Pick<Seating, "isHere">,
   progress: Progress | null,
-  savedByStudents: CityCounts,
+  pod: Pod | undefined,
 ): Pick<LabPicture, "cities" | "lesson" | "teacher"> {
   const { class: running } = lab;
   const podBeganMs = actPod(lab)?.openedAtMs ?? 0;
@@ -31,9 +32,29 @@ export function classPicture(
     },
     teacher: running && {
       ...teacherPicture(running.lesson, running.way),
-      quiet: quietIn(lab, seating, savedByStudents),
+      quiet: quietIn(lab, seating, pod?.savedByStudents() ?? {}),
+      ...(pod && stallOf(lab, seating, pod)),
     },
   };
+}
+
+/** Longer than a failover takes. */
+const stalledAfterMs = 5_000;
+
+/** An act stalls when nobody can write while sites are away that it did not send away. */
+function stallOf(
+  { class: running, seats }: LabState,
+  { isHere }: Pick<Seating, "isHere">,
+  pod: Pod,
+): Pick<TeacherPicture, "stalled"> {
+  const run = running?.way.run;
+  const act = running?.lesson.acts[run?.index ?? -1];
+  if (run == null || act === undefined || pod.downForMs() < stalledAfterMs) return {};
+  const unreachable = pod.reachability.unreachable();
+  const missing = unreachable.filter((site) => !run.sentAway.includes(site));
+  if (missing.length === 0) return {};
+  const present = seats.filter(({ seatId, site }) => isHere(seatId) && !unreachable.includes(site));
+  return { stalled: { missing, botsNeeded: Math.max(0, (sitesAtLeast(act.cluster) ?? 0) - present.length) } };
 }
 
 /** Students who are here and have not yet answered, or not yet saved anything. */
@@ -56,8 +77,7 @@ function quietIn(
 
 /** Whoever has left holds its place until the act is over; a customer who has left is nowhere. */
 function cityPicture(lab: LabState, seat: SeatState, isHere: boolean): CityPicture {
-  const { site } = seat;
-  const isBot = seat.isBot || seat.hasStandIn;
+  const { site, isBot } = seat;
   const { city, lat, lon } = cityOf(site);
   const { part } = placeOf(lab, seat);
   return {
@@ -113,7 +133,7 @@ export function createWords(options: {
     const onlyWatches = actNow()?.task.do === "none";
     return seatsOf(state(), pod.id).map(({ seatId, site }) => {
       const told = lossesFor(site, losses, onlyWatches);
-      return [seatId, told.slice(-lossesToldMost).reverse()];
+      return [seatId, told.toReversed()];
     });
   }
 
@@ -127,10 +147,12 @@ export function createWords(options: {
       const { answers, written } = state().class?.way ?? lobby;
       const act = actNow()?.id ?? "";
       const tried = written[act]?.[seatId];
+      const losses = lost.get(seatId) ?? [];
       return {
         answer: answers[act]?.[seatId] ?? null,
         ...(tried && { tried }),
-        lost: [...(lost.get(seatId) ?? [])],
+        lost: losses.slice(0, lossesToldMost),
+        ...(losses.length > lossesToldMost && { moreLost: losses.length - lossesToldMost }),
       };
     },
     close: () => cancel(),

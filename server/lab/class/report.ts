@@ -1,16 +1,16 @@
 import { createHmac } from "node:crypto";
-import { lessonPicture } from "../../../lib/lesson/picture";
+import { countsOf, lessonPicture } from "../../../lib/lesson/picture";
 import { writtenIn } from "../../../lib/lesson/written";
 import type { ClassReport } from "../../../lib/protocol/lab/class-report";
 import { cityOf } from "../../catalogue";
 import type { Pod } from "../../pod/pod";
-import type { LabState } from "../state";
+import type { ClassState, LabState } from "../state";
 
 /**
  * Opens the class's report, and what was recorded, to whoever was there. It stands on the last screen for all to
  * see, so it proves nothing else; it follows from what the lab keeps anyway, and is the same after a restart.
  */
-export function reportTokenOf({ keyHash, code }: LabState): string {
+export function reportTokenOf({ keyHash, code }: Pick<LabState, "keyHash" | "code">): string {
   return createHmac("sha256", keyHash).update(`report of ${code}`).digest("base64url").slice(0, 22);
 }
 
@@ -30,7 +30,7 @@ export function classReportOf(lab: LabState, pods: readonly Pod[]): ClassReport 
     acts: played.map((act) => {
       const { predict = null, task } = running.lesson.acts.find(({ id }) => id === act.id) ?? {};
       const question = predict && { ask: predict.ask, answers: [...predict.answers] };
-      return { ...act, does: task?.do ?? "none", question };
+      return { ...act, expected: predictionsIn(running, act.id), does: task?.do ?? "none", question };
     }),
     written: writtenIn(running.lesson, running.way),
     cities: lab.seats.map(({ site, isBot }) => {
@@ -50,6 +50,12 @@ export function classReportOf(lab: LabState, pods: readonly Pod[]): ClassReport 
   };
 }
 
+/** The report has every prediction, also for an act that ended before it could show which answer was right. */
+function predictionsIn({ lesson, way }: ClassState, id: string): number[] | null {
+  const act = lesson.acts.find((each) => each.id === id);
+  return act?.predict ? countsOf(act, way) : null;
+}
+
 /** Writes that each city had saved in an act, the last time that it was played. */
 function savedIn(act: string, lab: LabState, pods: readonly Pod[]) {
   const last = lab.pods.findLast((pod) => pod.act === act);
@@ -62,13 +68,27 @@ export function actRowsOf({ class: running }: LabState) {
   if (running === null) return null;
   const { lesson, way } = running;
   const { acts } = lessonPicture(lesson, way, { podBeganMs: 0, progress: null });
-  return acts.flatMap(({ id, title, result, expected }) => {
+  return acts.flatMap(({ id, title, result }) => {
     if (result === null) return [];
     const { downMs, worstMs = downMs, lostWrites, staleReads, conflicts, truth } = result;
     const { preset = null } = result.system ?? lesson.acts.find((act) => act.id === id)?.cluster ?? {};
     const { cast, lww, crdt, siblings } = result.merges ?? { cast: null };
     const merges = cast === null ? null : { cast, lww, crdt, siblings };
-    const predictions = { counts: expected ?? [], truth };
-    return [{ id, title, preset, downMs, worstMs, lostWrites, staleReads, conflicts, merges, predictions }];
+    const predictions = { counts: predictionsIn(running, id) ?? [], truth };
+    return [
+      {
+        id,
+        title,
+        preset,
+        downMs,
+        worstMs,
+        lostWrites,
+        staleReads,
+        conflicts,
+        merges,
+        predictions,
+        ...(result.missing && { missing: result.missing }),
+      },
+    ];
   });
 }

@@ -95,7 +95,9 @@ test("a student is told of their own votes, and of the city's customers only whe
     const sheet = { report, mine: site("tokyo"), onMine: () => undefined, actions: null };
     return renderToStaticMarkup(createElement(ReportSheet, sheet)).replace(/<[^>]+>/g, "");
   };
-  expect(told("vote")).toMatch(/ 4 of your votes were saved\.1 of them died.*Others in your city lost 2\./);
+  expect(told("vote")).toMatch(
+    / 4 of your votes were saved\.1 of them died.*Background traffic in your city lost 2\./,
+  );
   expect(told("none")).toContain(" 10 of your writes were saved.3 of them died");
-  expect(told("none")).not.toContain("Others in your city");
+  expect(told("none")).not.toContain("Background traffic in your city");
 });

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { operationsOf } from "../../../lib/history/operations";
-import { splitBrainMs } from "../../../lib/history/outages/cuts";
 import { failoversOf } from "../../../lib/history/outages/failovers";
 import { incidentsOf } from "../../../lib/history/outages/incidents";
 import { quantilesOf } from "../../../lib/history/outages/latencies";
+import { splitBrainMs } from "../../../lib/history/outages/split-brain";
 import { writesAndReadsOf } from "../../../lib/history/reads/stale-reads";
 import { availabilityOf, convergeMs, ninesOf, reportOf } from "../../../lib/history/report";
 import type { TraceEvent } from "../../../lib/protocol/trace";

@@ -56,7 +56,7 @@ test("tabs wait in the lobby, are one cluster in the act, and whoever comes late
     .toEqual(["up", "up"]);
 });
 
-test("a bot stands in for a tab that is gone, marked as one, and the student who returns goes on", async () => {
+test("a site whose tab is closed stays down, and the student who returns goes on", async () => {
   const lab = await rig.createLab({ lesson: "taster" });
   const pages = [await rig.openSeat(lab.code), await rig.openSeat(lab.code), await rig.openSeat(lab.code)];
   const [first, second, third] = pages as [Page, Page, Page];
@@ -78,13 +78,13 @@ test("a bot stands in for a tab that is gone, marked as one, and the student who
   await expect.poll(async () => (await look(late)).ops[0]?.outcome?.servedBy).toBe(served);
 
   await third.close();
-  await expect.poll(async () => (await cityOf(first))?.isBot).toBe(true);
-  await expect.poll(statusOf).toBe("alive");
+  await expect.poll(statusOf).toBe("dead");
+  await expect.poll(() => cityOf(first)).toMatchObject({ isBot: false, isHere: false, part: "site" });
   await expect.poll(() => vote(second)).toBe("ok");
 
   const back = await rig.openSeat(address);
   expect(await look(back)).toMatchObject({ site, part: "site", freshSeat: false });
-  await expect.poll(async () => (await cityOf(first))?.isBot).toBe(false);
+  await expect.poll(statusOf).toBe("alive");
   await expect.poll(async () => (await stateOf(back)).keys.votes).toBeGreaterThanOrEqual(2);
   await expect.poll(() => vote(back)).toBe("ok");
 });

@@ -221,7 +221,7 @@ test("the server is away and comes back: the page says so, the seat stays, write
   await put(first, "x", "A");
   await rig.restartServer(async () => {
     await expect.poll(async () => (await viewOf(first)).server).toBe("away");
-    await expect.poll(async () => (await viewOf(first)).cannotWrite).toMatch(/The lab server is away/);
+    await expect.poll(async () => (await viewOf(first)).cannotWrite).toMatch(/The lab server is unreachable/);
   });
   for (const page of pages) await expect.poll(async () => (await viewOf(page)).server).toBe("connected");
   await expect.poll(async () => (await put(first, "x", "B")).status).toBe("ok");

@@ -1,0 +1,61 @@
+import { type ReactNode, useContext } from "react";
+import type { LabPicture } from "@/lib/protocol/lab/picture";
+import { spokenAddress } from "../_join/join-url";
+import { QrCode } from "../_join/qr-code";
+import { cx } from "../_kit/cx";
+import { Door, JoinWith } from "./joining";
+import { unreachableWords } from "./words";
+
+/** The way back for a student whose tab is closed. */
+export function RejoinCode({ className }: { readonly className: string }) {
+  const { origin, code } = useContext(Door);
+  return (
+    <section aria-label="How to rejoin" className={`shrink-0 text-center ${className}`}>
+      <QrCode text={`${origin}/lab/${code}`} quiet={2} className="mx-auto size-84" />
+      <p className="mt-3 font-mono text-[4.75rem] leading-none font-strong">{code}</p>
+      <p className="mt-2 text-[2.25rem] leading-tight tracking-tight wrap-anywhere">
+        {spokenAddress(origin)}
+      </p>
+    </section>
+  );
+}
+
+/** One line in the top margin of a live view, for as long as a student has to come back. */
+export function RejoinBar({ lab }: { readonly lab: LabPicture }) {
+  const sites = lab.pods.flatMap((pod) => pod.sites).filter(({ isUnreachable }) => isUnreachable);
+  // An open lab shows its code at the foot, which is enough for a student without a site.
+  const others = lab.locked ? lab.cities.filter(({ isHere, isBot }) => !isHere && !isBot) : [];
+  const names = [...new Set([...sites, ...others].map(({ city }) => city))];
+  if (names.length === 0) return null;
+  return (
+    <aside
+      aria-label="How to rejoin"
+      className="fixed inset-x-0 top-0 z-10 flex flex-wrap justify-between gap-x-10 bg-sand px-24 text-[2.25rem] leading-[3rem] font-medium text-text portrait:static portrait:px-10"
+    >
+      <span>{unreachableWords(names)}</span>
+      <JoinWith />
+    </aside>
+  );
+}
+
+/** While a result lacks the record of some sites, it makes room for a panel that says so and calls them back. */
+export function Provisional({
+  missing,
+  children,
+}: {
+  readonly missing: readonly string[];
+  readonly children: ReactNode;
+}) {
+  return (
+    <>
+      <div className={cx(missing.length > 0 && "origin-left landscape:scale-78")}>{children}</div>
+      {missing.length > 0 && (
+        <aside className="inset-y-0 right-0 flex flex-col justify-center gap-8 bg-sand px-6 py-10 text-[2.25rem] leading-tight font-medium text-text landscape:fixed landscape:w-[22%]">
+          <h2 className="font-strong text-[3.75rem] tracking-[-0.04em]">Provisional</h2>
+          <p>{unreachableWords(missing)}. Reconnect now, or scan the code again.</p>
+          <RejoinCode className="w-full" />
+        </aside>
+      )}
+    </>
+  );
+}

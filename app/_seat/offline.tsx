@@ -1,0 +1,96 @@
+import { useState } from "react";
+import type { ActResult, ActTask } from "@/lib/protocol/lab/lesson";
+import type { RunningSeat } from "@/lib/session/view-model";
+import { cx } from "../_kit/cx";
+import { clockTime } from "../_kit/format";
+import { useTicking } from "../_kit/use-store";
+import { counted, unitOfTask } from "../_screen/words";
+import { AssistButton } from "./do-button";
+import { Headline, Say } from "./frame";
+
+type Offline = NonNullable<RunningSeat["offline"]>;
+
+/** True where the task's writes are saved on this device even though it reaches nobody. */
+export function savesOffline(view: RunningSeat, task: ActTask): boolean {
+  return (
+    view.part === "site" && task.by === "site" && view.cannotWrite === null && view.engine.role === "primary"
+  );
+}
+
+export function OfflineFor({ sinceMs }: Pick<Offline, "sinceMs">) {
+  const [shownAtMs] = useState(() => performance.now());
+  return `Offline for ${clockTime(useTicking(shownAtMs, true) - sinceMs)}`;
+}
+
+/** What an offline phone says in place of its task's headline. */
+export function OfflineTop({
+  view,
+  task,
+  onAssist,
+}: {
+  readonly view: RunningSeat;
+  readonly task: ActTask;
+  readonly onAssist: () => void;
+}) {
+  if (view.act?.prompt === "reconnect")
+    return (
+      <>
+        <Headline size="lines">{"You’re offline.\nReconnect now."}</Headline>
+        {view.server === "connected" ? (
+          <AssistButton onClick={onAssist}>Reconnect me</AssistButton>
+        ) : (
+          <Say>Turn Wi-Fi back on, and keep this page open.</Say>
+        )}
+      </>
+    );
+  const canSave = savesOffline(view, task);
+  const isAsked = view.picture?.lesson?.act?.offlineForMs !== undefined;
+  return (
+    <>
+      <Headline size="lines">{`You’re offline.${canSave ? `\nKeep ${task.do === "vote" ? "voting" : "writing"}.` : ""}`}</Headline>
+      <Say>
+        {canSave
+          ? "Your data centre still accepts writes."
+          : "This system needs a connection to accept writes."}{" "}
+        {isAsked
+          ? "Keep this page open, and reconnect when the projector says so."
+          : "Keep this page open. It reconnects by itself."}
+      </Say>
+    </>
+  );
+}
+
+export function SavedHereOnly({ saved, task }: Pick<Offline, "saved"> & { readonly task: ActTask }) {
+  return (
+    <p role="status" className="shrink-0 text-xl leading-tight font-[550]">
+      <b
+        className={cx(
+          "font-[650]",
+          task.do === "vote" &&
+            "block text-[min(6rem,11dvh)] leading-none tracking-[-0.045em] short:inline short:text-xl",
+        )}
+      >
+        {saved}
+      </b>{" "}
+      {unitOfTask(task.do)}
+      {saved === 1 ? "" : "s"} saved on this device only
+    </p>
+  );
+}
+
+/** The votes of a partition under both rules, with the projector's figures. */
+export function mergeWords({ cast, lww, crdt }: NonNullable<ActResult["merges"]>): string {
+  return `Of ${counted(cast, "vote")} cast during the partition, last write wins keeps ${lww} and a CRDT keeps ${crdt}.`;
+}
+
+/** The act's comparison once it has a result. Without one, a phone that was offline compares its own merged totals. */
+export function comparisonOf(view: RunningSeat, key: string, wasOffline: boolean): string | null {
+  const { shows, result } = view.picture?.lesson?.acts.find(({ id }) => id === view.act?.id) ?? {};
+  if (shows === "merge" && result?.merges != null)
+    return `${mergeWords(result.merges)}${result.missing === undefined ? "" : " This is provisional."}`;
+  if (!wasOffline || view.part !== "site") return null;
+  const [lww, crdt] = [view.engine.merges.lww?.[key], view.engine.merges.crdt?.[key]];
+  return typeof lww === "number" && typeof crdt === "number"
+    ? `After merging, last write wins counts ${lww}, a CRDT counts ${crdt}.`
+    : null;
+}

@@ -1,0 +1,73 @@
+import type { ReactNode } from "react";
+import type { RunningSeat } from "@/lib/session/view-model";
+import { unitOfTask } from "../_screen/words";
+import { AssistButton } from "./do-button";
+import { Frame, Headline, Say } from "./frame";
+import { Me } from "./me";
+
+/** A `byHand` step asks this student to cause a fault: one instruction, the way back, and an alternative. */
+export function PromptScene({
+  prompt,
+  view,
+  footer,
+  onAssist,
+}: {
+  readonly prompt: "close-tab" | "go-offline";
+  readonly view: RunningSeat;
+  readonly footer: ReactNode;
+  readonly onAssist: () => void;
+}) {
+  const isPrimary = view.podPicture?.view.primary === view.site;
+  const unit = unitOfTask(view.act?.task.do);
+  return (
+    <Frame
+      tone={isPrimary ? "leads" : "sand"}
+      header={<Me city={view.city} mark={null} note={isPrimary ? "Primary" : undefined} />}
+      top={
+        prompt === "close-tab" ? (
+          <>
+            <BrowserTab title={view.city} />
+            <Headline size="huge">Close this tab now.</Headline>
+            <Say>
+              {isPrimary && `Every ${unit} goes through you. `}Close the tab, then watch the projector.
+            </Say>
+            <Say>To come back, scan the code again. You will still be {view.city}.</Say>
+          </>
+        ) : (
+          <>
+            <Headline size="huge">Go offline now.</Headline>
+            <Say>Turn off Wi-Fi and mobile data. Keep this page open, and do not reload it.</Say>
+            <Say>The projector will tell you when to reconnect.</Say>
+          </>
+        )
+      }
+      footer={footer}
+    >
+      <AssistButton onClick={onAssist}>
+        {prompt === "close-tab" ? "Crash it for me instead" : "Disconnect me instead"}
+      </AssistButton>
+    </Frame>
+  );
+}
+
+function BrowserTab({ title }: { readonly title: string }) {
+  return (
+    <svg
+      viewBox="0 0 342 110"
+      aria-hidden="true"
+      strokeWidth="4"
+      strokeLinecap="round"
+      className="mt-[min(5rem,6dvh)] w-full max-w-86 short:hidden"
+    >
+      <path
+        d="M2 106H14Q30 106 30 90V30Q30 6 54 6H288Q312 6 312 30V90Q312 106 328 106H340"
+        className="fill-none stroke-text"
+      />
+      <text x="54" y="67" fontSize={Math.min(32, 290 / title.length)} className="fill-text font-semibold">
+        {title}
+      </text>
+      <circle cx="262" cy="57" r="28" className="fill-text" />
+      <path d="M251 46l22 22m0-22-22 22" strokeWidth="5" className="stroke-canvas" />
+    </svg>
+  );
+}

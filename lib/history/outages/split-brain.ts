@@ -1,0 +1,107 @@
+import { everySiteWrites } from "../../protocol/deciders";
+import type { ReportOp } from "../../protocol/report";
+import type { TraceEvent } from "../../protocol/trace";
+import { type Arrival, isRead } from "../outcomes";
+
+/** Two acknowledgements that one primary at a time could not have given. */
+type SplitBrain = {
+  /** The first acknowledgement of the newer epoch. */
+  readonly newer: ReportOp;
+  /** The last one of the older epoch, later than the other by `ms`. */
+  readonly older: ReportOp;
+  readonly ms: number;
+};
+
+/**
+ * From the first acknowledgement of a newer epoch to the last of an older one, 0 if that is never
+ * negative: how long two primaries acknowledged writes at once. Where every site is a primary there
+ * is nothing to split.
+ */
+export function splitBrainMs(events: readonly TraceEvent[], ops: readonly ReportOp[]): number {
+  // Where one site acknowledged every write there was no split brain.
+  const servers = new Set<string | null>();
+  for (const op of ops) if (op.status === "ok" && !isRead(op.f)) servers.add(op.servedBy);
+  if (servers.size < 2) return 0;
+  return splitBrainOf(acknowledgements(events, ops))?.ms ?? 0;
+}
+
+/** A write of a one-writer cluster, and when its primary acknowledged it. */
+export type Acknowledgement = { readonly op: ReportOp; readonly atMs: number };
+
+/** Every acknowledgement that a single primary gave. */
+export function acknowledgements(
+  events: readonly TraceEvent[],
+  ops: readonly ReportOp[],
+): readonly Acknowledgement[] {
+  const manyWriters = manyWriterEpochs(events);
+  const sentMs = answersOf(events);
+  const acceptedMs = acceptancesOf(events);
+  return ops.flatMap((op) => {
+    if (op.status !== "ok" || isRead(op.f) || manyWriters(op.epoch ?? 0)) return [];
+    const name = `${op.servedBy} ${op.id}`;
+    const atMs =
+      sentMs.get(name) ?? (op.site === op.servedBy ? op.retMs : (acceptedMs.get(name) ?? op.callMs));
+    return atMs === null ? [] : [{ op, atMs }];
+  });
+}
+
+/**
+ * The longest time for which two reigns acknowledged at once; null if never. Where sites decide among
+ * themselves two of them can reign in one epoch: then the newer is the one that acknowledged first later.
+ */
+export function splitBrainOf(acked: readonly Acknowledgement[]): SplitBrain | null {
+  const reigns = new Map<string, { first: Acknowledgement; last: Acknowledgement }>();
+  for (const ack of acked) {
+    const name = `${ack.op.epoch} ${ack.op.servedBy}`;
+    const { first, last } = reigns.get(name) ?? { first: ack, last: ack };
+    reigns.set(name, {
+      first: ack.atMs < first.atMs ? ack : first,
+      last: ack.atMs > last.atMs ? ack : last,
+    });
+  }
+  let worst: SplitBrain | null = null;
+  for (const { first: newer } of reigns.values()) {
+    for (const { first, last: older } of reigns.values()) {
+      // Two reigns of one site do not count: an answer repeated in the second may be from the first.
+      if (older.op.servedBy === newer.op.servedBy) continue;
+      const ms = older.atMs - newer.atMs;
+      if (isOlder(first, newer) && ms > (worst?.ms ?? 0)) worst = { newer: newer.op, older: older.op, ms };
+    }
+  }
+  return worst;
+}
+
+function isOlder(a: Acknowledgement, b: Acknowledgement): boolean {
+  const [mine, other] = [a.op.epoch ?? 0, b.op.epoch ?? 0];
+  if (mine !== other || a.atMs !== b.atMs) return mine < other || (mine === other && a.atMs < b.atMs);
+  return (a.op.servedBy ?? "") < (b.op.servedBy ?? "");
+}
+
+/** When a primary took a write in: it answered no sooner, though the write may have been asked of the one before. */
+function acceptancesOf(events: readonly TraceEvent[]): ReadonlyMap<string, number> {
+  const appends = events.filter((event): event is Arrival => event.kind === "append");
+  return new Map(appends.map(({ site, op, atMs }) => [`${site} ${op}`, atMs]));
+}
+
+/** When a primary sent its answer off. A busy site traces no messages. */
+function answersOf(events: readonly TraceEvent[]): ReadonlyMap<string, number> {
+  const sent = new Map<string, number>();
+  for (const event of events) {
+    if (event.kind !== "send" || !isAnswer(event.msg)) continue;
+    const name = `${event.from} ${event.msg.slice(event.msg.indexOf(" ") + 1)}`;
+    // A retried request gets the same answer again: the first one is the acknowledgement.
+    if (!sent.has(name)) sent.set(name, event.atMs);
+  }
+  return sent;
+}
+
+/** To a client, or to the site that forwarded its request. */
+function isAnswer(msg: string): boolean {
+  return msg.startsWith("reply ") || msg.startsWith("forward-reply ");
+}
+
+/** By the epoch, not the time: one of many writers that is cut off from a change of system is still no primary. */
+function manyWriterEpochs(events: readonly TraceEvent[]): (epoch: number) => boolean {
+  const views = events.filter((event) => event.kind === "view");
+  return (epoch) => everySiteWrites(views.findLast((view) => view.epoch <= epoch)?.mode ?? "single");
+}

@@ -1,0 +1,152 @@
+import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
+
+const vote = { do: "vote", ask: "Pizza on Friday?" } as const;
+const byHand = { withinMs: 30_000 };
+/** Rejoining Wi-Fi or scanning a code takes longer than leaving. */
+const comeBack = { withinMs: 45_000 };
+
+const failover = {
+  minutes: 4,
+  cluster: { preset: "postgres-async" },
+  task: { ...vote, by: "route" },
+  // Downtime is measured between saved writes, so they have to be frequent even in a class of two.
+  traffic: { ratePerSec: 10 },
+  seeMs: 3000,
+  result: "failover",
+} as const;
+
+const howLong: Pick<Question, "answers" | "truth"> = {
+  answers: ["Under 1.5 seconds", "1.5 to 10 seconds", "More than 10 seconds"],
+  truth: { metric: "failoverMs", upTo: [1500, 10_000, 3_600_000] },
+};
+
+const closeTab: ActInput = {
+  ...failover,
+  id: "close-the-tab",
+  title: "Close the primary’s tab",
+  say: {
+    predict:
+      "The blue phone is the primary: every vote goes through it. The others are replicas. Its owner will close the tab.",
+    break: "The primary is gone. Keep voting, and watch whose phone turns blue.",
+    see: "A replica was promoted. An old primary that returns becomes a replica.",
+    explain: "That was a failover. A closing tab releases its lease, so a replica could be promoted at once.",
+  },
+  predict: {
+    ...howLong,
+    ask: "The primary closes its tab. How long until a replica takes over?",
+    whyNot: [
+      "",
+      "It released its lease, so nobody had to wait for a timeout.",
+      "A replica is promoted automatically.",
+    ],
+  },
+  break: [
+    { ...onceBegun, do: "crash", site: "$leader", graceful: true, byHand },
+    { afterMs: 8000, do: "restart", site: "$leader", byHand: comeBack },
+  ],
+  expect: [
+    { metric: "failovers", equals: 1 },
+    { metric: "failoverMs", atMost: 1500 },
+  ],
+};
+
+const primaryOffline: ActInput = {
+  ...failover,
+  id: "primary-offline",
+  title: "Take the primary offline",
+  compareWith: closeTab.id,
+  say: {
+    predict: "Now the new primary loses its network. This time it cannot tell anybody that it is leaving.",
+    break:
+      "Has it crashed, or is it only cut off? Nobody can tell. All we know is that its heartbeats stopped.",
+    see: "Its lease expired while it was offline, so it can only come back as a replica.",
+    explain:
+      "A silent failure is detected by a timeout. A shorter timeout means faster failover, and more false alarms.",
+  },
+  predict: {
+    ...howLong,
+    ask: "The primary goes offline without warning. How long until a replica takes over?",
+    whyNot: [
+      "The failover has to wait for the heartbeat timeout.",
+      "",
+      "The heartbeat timeout is only 3 seconds.",
+    ],
+  },
+  break: [
+    { ...onceBegun, do: "isolate", site: "$leader", byHand },
+    { afterMs: 8000, do: "heal", byHand: comeBack },
+  ],
+  expect: [
+    { metric: "failovers", equals: 1 },
+    { metric: "failoverMs", atLeast: 2000, atMost: 10_000 },
+  ],
+};
+
+const howMany: Question = {
+  ask: "Offline phones keep voting, then reconnect. How many saved votes survive?",
+  answers: ["All of them", "Some of them", "None of them"],
+  truth: { metric: "lostShare", upTo: [0, 0.999, 1] },
+};
+
+const offlineLww: ActInput = {
+  id: "offline-lww",
+  title: "Half the class goes offline",
+  minutes: 6,
+  cluster: { mode: "active-active", merge: "lww" },
+  task: { ...vote, by: "site" },
+  say: {
+    predict:
+      "Now we run active-active: every phone accepts votes. When two totals conflict, the last write wins.",
+    break:
+      "This is a network partition, and each offline phone is a side of its own. Everybody, keep voting.",
+    see: "The phones are merging their totals. Look at yours.",
+    explain:
+      "Every side counted its own total. Last write wins keeps the newest total and silently drops the others.",
+  },
+  predict: {
+    ...howMany,
+    whyNot: ["The newest total replaced all the others.", "", "One side’s total survives."],
+  },
+  break: [
+    { ...onceBegun, do: "isolate", site: "$few", byHand },
+    { afterMs: 15_000, do: "heal", byHand: comeBack },
+  ],
+  seeMs: 3000,
+  result: "merge",
+  expect: [
+    { metric: "lostShare", atLeast: 0.05, atMost: 0.95 },
+    { check: "convergence", verdict: "holds" },
+  ],
+};
+
+const offlineCrdt: ActInput = {
+  ...offlineLww,
+  id: "offline-crdt",
+  title: "Offline again, with a CRDT",
+  cluster: { mode: "active-active", merge: "crdt" },
+  say: {
+    ...offlineLww.say,
+    predict: "The same partition, but now the total is a CRDT: a data type that merges concurrent updates.",
+    explain:
+      "A CRDT counter keeps one count per site and adds them up, so the order of merging does not matter.",
+  },
+  predict: {
+    ...howMany,
+    whyNot: ["", "The counts are added up, so none replaces another.", "Every site’s count is kept."],
+  },
+  expect: [
+    { metric: "lostShare", equals: 0 },
+    { check: "convergence", verdict: "holds" },
+  ],
+};
+
+/** The students cause every fault themselves. */
+export const handsOn: BundledLesson = {
+  id: "hands-on",
+  card: { title: "Failover, hands on", line: "Close a tab. Go offline. Merge." },
+  lesson: {
+    name: "Failover, hands on",
+    minutes: 20,
+    acts: [closeTab, primaryOffline, offlineLww, offlineCrdt],
+  },
+};

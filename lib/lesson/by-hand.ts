@@ -1,0 +1,134 @@
+/** Steps that students carry out themselves: who is asked, how the lab notices, and what it does for the rest. */
+
+import { isDisruptive } from "../faults/all";
+import type { SiteId } from "../protocol/ids";
+import { type HandStep, pendingIn } from "../protocol/lab/lesson";
+import { type Places, performed } from "./places";
+import type { Act, BreakVerb, Lesson } from "./schema";
+import type { ActRun, LessonCommand, LessonEventOf, LessonState, LessonTurn, Progress } from "./state";
+
+export type RunTurn = { readonly run: ActRun; readonly commands: readonly LessonCommand[] };
+
+const noFailures = { unreachable: [], crashed: [], isolated: [] };
+
+function isDown(site: SiteId, { failed = noFailures }: Progress): boolean {
+  return failed.unreachable.includes(site) || failed.crashed.includes(site);
+}
+
+function isOffline(site: SiteId, { failed = noFailures }: Progress): boolean {
+  return failed.unreachable.includes(site) || failed.isolated.includes(site);
+}
+
+/** The server cannot tell a closed tab from an offline phone, so either counts for both. */
+const hasHappened: Readonly<Record<HandStep["do"], typeof isDown>> = {
+  crash: isDown,
+  restart: (site, progress) => !isDown(site, progress),
+  isolate: (site, progress) => isDown(site, progress) || isOffline(site, progress),
+  heal: (site, progress) => !isOffline(site, progress),
+};
+
+export function failsLeader(line: BreakVerb): boolean {
+  return (line.do === "crash" || line.do === "isolate" || line.do === "pause") && line.site === "$leader";
+}
+
+/** Keeps `$leader` on a primary that fails early, so that the script does not go on to fail its successor too. */
+export function trackLeader(act: Act, run: ActRun, progress: Progress): ActRun {
+  if (progress.failed === undefined || run.hasLeaderFailed || run.asking !== null) return run;
+  if (act.break.findIndex(failsLeader) < run.done) return run;
+  if (run.leader !== null && isDown(run.leader, progress))
+    return run.step === "predict" ? run : { ...run, hasLeaderFailed: true, isOffScript: true };
+  const leader = run.places?.$leader[0] ?? progress.leader ?? run.leader;
+  return leader === run.leader ? run : { ...run, leader };
+}
+
+/** Begins to ask the students concerned. For bots, and for sites that a repair can reach anyway, the lab acts at once. */
+export function startAsking(
+  line: BreakVerb & { readonly do: HandStep["do"] },
+  run: ActRun,
+  places: Places,
+  progress: Progress,
+): RunTurn {
+  const sites =
+    line.do === "heal"
+      ? run.formation.sites.filter((site) => isOffline(site, progress))
+      : performed(line, places).flatMap((verb) =>
+          run.formation.sites.filter((site) => "site" in verb && verb.site === site),
+        );
+  const bots = sites.filter((site) => run.sites.some((each) => each.site === site && each.isBot));
+  // A phone that went offline just as the lab isolated it should have to reconnect only once.
+  const { unreachable, isolated }: NonNullable<Progress["failed"]> = progress.failed ?? noFailures;
+  const twice = line.do === "heal" ? isolated.filter((site) => unreachable.includes(site)) : [];
+  const students = sites.filter((site) => !bots.includes(site));
+  return {
+    run: {
+      ...run,
+      asking: { do: line.do, sites: students, done: [], isOverdue: false },
+      sentAway: isDisruptive(line.do) ? [...run.sentAway, ...sites] : run.sentAway,
+      isOffScript:
+        run.isOffScript || (line.do === "restart" && students.some((site) => !isDown(site, progress))),
+    },
+    commands: [...bots, ...twice].map((site) => injection(line, site)),
+  };
+}
+
+/** Notices who has done the step. `asking` becomes null once all have, or the lab has done it for the rest. */
+export function keepAsking(line: BreakVerb, run: ActRun, atMs: number, progress: Progress): RunTurn {
+  const { asking } = run;
+  if (asking === null) return { run, commands: [] };
+  const pending = pendingIn(asking);
+  const noticed = pending.filter((site) => hasHappened[asking.do](site, progress));
+  const notes = noticed.map((site): LessonCommand => ({ do: "note", verb: asking.do, site }));
+  const rest = pending.filter((site) => !noticed.includes(site));
+  if (rest.length > 0 && !asking.isOverdue && atMs < deadlineOf(line, run)) {
+    const done = [...asking.done, ...noticed];
+    return { run: noticed.length === 0 ? run : { ...run, asking: { ...asking, done } }, commands: notes };
+  }
+  const injected: readonly LessonCommand[] =
+    asking.do === "heal"
+      ? [{ do: "perform", verb: { do: "heal" } }]
+      : rest.map((site) => injection(line, site));
+  const isLeftDown = asking.do === "restart" && rest.some((site) => isOffline(site, progress));
+  return {
+    run: { ...run, asking: null, isOffScript: run.isOffScript || isLeftDown },
+    commands: [...notes, ...injected],
+  };
+}
+
+/** The button for a student who cannot comply. It does nothing unless that student is being asked for that step. */
+export function assisted(lesson: Lesson, state: LessonState, event: LessonEventOf<"assist">): LessonTurn {
+  const { run } = state;
+  const line = lesson.acts[run?.index ?? -1]?.break[run?.done ?? -1];
+  if (line === undefined || run?.asking?.do !== event.do || !pendingIn(run.asking).includes(event.site))
+    return { state, commands: [] };
+  const asking = { ...run.asking, done: [...run.asking.done, event.site] };
+  return { state: { ...state, run: { ...run, asking } }, commands: [injection(line, event.site)] };
+}
+
+export function deadlineOf({ byHand }: BreakVerb, { lastMs }: ActRun): number {
+  return lastMs + (byHand?.withinMs ?? 0);
+}
+
+function injection(line: BreakVerb, site: SiteId): LessonCommand {
+  if (line.do === "crash")
+    return {
+      do: "perform",
+      verb: { do: "crash", site, disk: line.disk, ...(line.graceful && { graceful: true }) },
+    };
+  return {
+    do: "perform",
+    verb: { do: line.do === "isolate" || line.do === "restart" ? line.do : "reconnect", site },
+  };
+}
+
+/** The longest time from asking students to go offline until the act wants them back; null if it never asks. */
+export function offlineForMs({ break: lines, seeMs }: Act): number | null {
+  const from = lines.findIndex((line) => line.do === "isolate" && line.byHand !== undefined);
+  if (from === -1) return null;
+  let totalMs = lines[from]?.byHand?.withinMs ?? 0;
+  for (const line of lines.slice(from + 1)) {
+    totalMs += Math.max(line.afterMs, line.when?.byMs ?? 0);
+    if (line.do === "heal") return totalMs;
+    totalMs += line.byHand?.withinMs ?? 0;
+  }
+  return totalMs + seeMs;
+}

@@ -1,0 +1,37 @@
+import type { SiteId } from "../../protocol/ids";
+import { pendingIn } from "../../protocol/lab/lesson";
+import type { RunningSeat, SeatAct } from "../view-model";
+import type { SeatInPlace } from "./in-place";
+import type { SeatNews } from "./news";
+
+const prompts = {
+  crash: "close-tab",
+  isolate: "go-offline",
+  restart: "reconnect",
+  heal: "reconnect",
+} as const;
+
+/** What the act asks of this student. An offline phone hears nothing, so it goes by the time it was given in advance. */
+export function promptOf(city: SiteId, news: SeatNews): SeatAct["prompt"] {
+  const { byHand, offlineForMs } = news.picture()?.lesson?.act ?? {};
+  const { serverAwaySince } = news.shown();
+  if (serverAwaySince !== null)
+    return offlineForMs !== undefined && performance.now() - serverAwaySince > offlineForMs
+      ? "reconnect"
+      : null;
+  return byHand !== undefined && pendingIn(byHand).includes(city) ? prompts[byHand.do] : null;
+}
+
+/**
+ * A device is offline if it reaches neither the server nor a peer; with a peer, it is the server that is down. In an
+ * act that sends students offline, a site that the lab has isolated for its student counts too.
+ */
+export function offlineOf(news: SeatNews, { site, operations }: SeatInPlace): RunningSeat["offline"] {
+  const { serverAwaySince } = news.shown();
+  const hasPeer = () => navigator.onLine && site?.process()?.running()?.up().length;
+  const isHandsOn = news.picture()?.lesson?.act?.offlineForMs !== undefined;
+  const sinceMs =
+    (isHandsOn ? site?.isolatedSince() : null) ??
+    (serverAwaySince === null || hasPeer() ? null : serverAwaySince);
+  return sinceMs === null ? null : { sinceMs, saved: operations.savedSince(sinceMs) };
+}

@@ -1,0 +1,73 @@
+import type { PodId } from "../../protocol/ids";
+import type { MissedAct, Place } from "../../protocol/lab/seat";
+import { firstBatch } from "../../runtime/shipping";
+import { openTraceOutbox } from "../disk/trace-outbox";
+import type { SeatSecret } from "../disk/vault";
+import type { SeatConnection } from "../server/seat-connection";
+
+type Unsettled = NonNullable<SeatSecret["unsettled"]>;
+
+/** Acts that ended while this seat was away: uploads its record of each, and fetches what became of its writes. */
+export type MissedActs = {
+  /** The seat is now at `place`. `flushed` resolves once its record of the place before is on disk. */
+  readonly moved: (place: Place, flushed?: Promise<void>) => void;
+  /** The seat was present when this pod closed, so there is nothing to catch up on. */
+  readonly forget: (pod: PodId) => void;
+  /** The oldest outcome that the student has not dismissed. */
+  readonly current: () => MissedAct | null;
+  readonly dismiss: () => void;
+};
+
+export type UnsettledStore = { readonly get: () => Unsettled; readonly set: (places: Unsettled) => void };
+
+export function createMissedActs(
+  connection: SeatConnection,
+  unsettled: UnsettledStore,
+  onChange: () => void,
+): MissedActs {
+  const { untilAnswered } = connection;
+  const begun = new Set<PodId>();
+  const outcomes: MissedAct[] = [];
+  let work: Promise<void> = Promise.resolve();
+
+  function forget(settled: PodId | undefined): void {
+    unsettled.set(unsettled.get().filter(({ pod }) => pod !== settled));
+  }
+
+  async function upload(pod: PodId): Promise<void> {
+    const outbox = openTraceOutbox(connection.auth().seatId, pod);
+    let unsent = await outbox.restore(await untilAnswered(() => connection.lateTrace(pod, [])));
+    while (unsent.length > 0) {
+      const upTo = await untilAnswered(() => connection.lateTrace(pod, firstBatch(unsent)));
+      outbox.stored(upTo);
+      unsent = unsent.filter(({ event }) => event.e > upTo);
+    }
+    await outbox.close();
+  }
+
+  async function settle({ pod, part }: Unsettled[number]): Promise<void> {
+    if (part === "site") await upload(pod);
+    const { act } = await untilAnswered(() => connection.missedAct(pod));
+    if (act === null) forget(pod);
+    else outcomes.push(act);
+    onChange();
+  }
+
+  return {
+    forget,
+    moved(place, flushed) {
+      const present = place.part === "waiting" ? [] : [{ pod: place.pod, part: place.part }];
+      const past = unsettled.get().filter(({ pod }) => pod !== present[0]?.pod);
+      unsettled.set([...past, ...present]);
+      for (const each of past.filter(({ pod }) => !begun.has(pod))) {
+        begun.add(each.pod);
+        work = Promise.all([work, flushed]).then(() => settle(each));
+      }
+    },
+    current: () => outcomes[0] ?? null,
+    dismiss() {
+      forget(outcomes.shift()?.pod);
+      onChange();
+    },
+  };
+}

@@ -1,0 +1,64 @@
+import { z } from "zod";
+import { rowTextSchema } from "../../lib/protocol/clock-row";
+import { podIdSchema, type SiteId } from "../../lib/protocol/ids";
+import { traceEventSchema } from "../../lib/protocol/trace";
+import type { Lab } from "../lab/lab";
+import type { Pod } from "../pod/pod";
+import type { PodTrace } from "../pod/pod-trace";
+import { createTokenBucket } from "../rate-limits";
+import type { Guard } from "./guard";
+
+const traceBatchSchema = z.array(traceEventSchema).max(500);
+const traceMessage = z.compile(
+  z.union([
+    z.tuple([podIdSchema, traceBatchSchema, z.array(rowTextSchema).optional()]),
+    // Tabs of the first version had one pod for ever, and do not name it.
+    z.tuple([traceBatchSchema]).transform(([events]) => [null, events, undefined] as const),
+  ]),
+);
+/** A trace event may not claim to be further than this outside of the pod's time: clocks are estimated. */
+const clockErrorMs = 10_000;
+
+/** Trace events a second, and as many at once as a tab keeps while the server is away. What is not taken comes again. */
+const tracePace = { perSec: 1_000, burst: 20_000 };
+
+const podMessage = z.tuple([podIdSchema]);
+
+/** Receives a seat's trace. `own` is the pod in which the seat's tab runs a site now. */
+export function serveTrace(lab: Lab, site: SiteId, guard: Guard, own: () => Pod | null): void {
+  const now = () => performance.now();
+  const traced = createTokenBucket({ ...tracePace, now });
+  // Each correction judges a whole act again.
+  const corrections = createTokenBucket({ perSec: 0.2, burst: 3, now });
+
+  function store(
+    trace: PodTrace,
+    [, events, rows]: z.infer<typeof traceMessage>,
+    stored: (upTo: number) => void,
+  ): void | Promise<void> {
+    if (!traced.take(events.length)) return guard.drop("RATE");
+    const latest = trace.nowMs() + clockErrorMs;
+    if (events.some((event) => event.site !== site)) return guard.drop("TRACE_SITE");
+    if (events.some(({ atMs }) => atMs < -clockErrorMs || atMs > latest)) return guard.drop("TRACE_TIME");
+    return trace.accept(site, events, rows).then((upTo) => {
+      if (upTo === null) guard.drop("TRACE_NUMBER");
+      else stored(upTo);
+    });
+  }
+
+  guard.on("trace", traceMessage, (batch, stored) => {
+    const [id, events] = batch;
+    const pod = own();
+    if (pod === null || (id !== null && pod.id !== id)) return;
+    if (events.length > 0) pod.reachability.heard(site);
+    return store(pod.trace, batch, stored);
+  });
+  guard.on("late-trace", traceMessage, async (batch, stored) => {
+    const trace = await lab.pastActs.traceOf(batch[0], site);
+    return trace === null ? guard.drop("NOT_ALLOWED") : store(trace, batch, stored);
+  });
+  guard.on("missed-act", podMessage, async ([pod], answer) => {
+    if (corrections.take()) answer({ act: await lab.pastActs.settle(pod, site) });
+    else guard.drop("RATE");
+  });
+}

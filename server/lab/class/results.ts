@@ -1,0 +1,127 @@
+import { mergedOf } from "../../../lib/history/act/merged";
+import { canonicalJson } from "../../../lib/kernel/json";
+import { verdictOf } from "../../../lib/lesson/answers";
+import type { Act } from "../../../lib/lesson/schema";
+import type { ActRun, LessonEventOf } from "../../../lib/lesson/state";
+import { chosenSystem } from "../../../lib/lesson/system-words";
+import { taskOf } from "../../../lib/lesson/written";
+import type { Cluster } from "../../../lib/protocol/cluster";
+import type { ActResult } from "../../../lib/protocol/lab/lesson";
+import type { ServerClock } from "../../clock";
+import { inspectSites } from "../../pod/connections";
+import type { Pod } from "../../pod/pod";
+import { type ClassState, type LabLog, podOf } from "../state";
+
+/** Measures the act under way, and keeps its result up to date while evidence arrives. */
+export type Results = {
+  /** Measures if the result is on show and due. */
+  readonly refresh: () => void;
+  /** Measures now, unless the result is final: the class is about to leave the act. */
+  readonly measure: () => void;
+};
+
+type ResultsOptions = {
+  readonly log: LabLog;
+  readonly clock: ServerClock;
+  readonly pods: () => readonly Pod[];
+  readonly running: () => ClassState;
+  readonly onMeasured: (event: LessonEventOf<"measured">) => void;
+  readonly onError: (error: unknown) => void;
+};
+
+const measureEveryMs = 1_000;
+/** How long a result may still change after the repair or a site's return, while sites exchange what they missed. */
+const settledMs = 10_000;
+/** How long the first result waits for sites that are still merging. */
+const mergedByMs = 12_000;
+
+export function createResults(options: ResultsOptions): Results {
+  const { log, clock, running } = options;
+  let measuredAt = Number.NEGATIVE_INFINITY;
+  /** When a site that the result was missing last returned, on the wall clock. */
+  let returnedAtMs = 0;
+  /** What the cities said of the key that the class's own function merges, and in which round that was. */
+  let merged: {
+    readonly round: number;
+    readonly told: ReturnType<typeof mergedOf>;
+    readonly stands: boolean;
+  } | null = null;
+
+  /** The act under way and its result so far; null if there is none, or if its result is final. */
+  function unsettled() {
+    const {
+      lesson,
+      way: { run, results },
+    } = running();
+    const [pod] = options.pods();
+    const act = lesson.acts[run?.index ?? -1];
+    if (run === null || act === undefined || pod === undefined) return null;
+    const measured = results[act.id];
+    const known = measured?.round === run.round ? measured.result : null;
+    if (known?.missing?.some((site) => !pod.missing().includes(site))) returnedAtMs = clock.wall();
+    const shownForMs = clock.wall() - Math.max(run.sinceMs, returnedAtMs);
+    const isSettled = run.step === "explain" && shownForMs > settledMs + (known === null ? mergedByMs : 0);
+    // A phone gets a receipt for every loss, however late, and the projector has to agree with it.
+    const hasNewLosses = () => known !== null && known.lostWrites !== pod.lostWrites();
+    return isSettled && !hasNewLosses() ? null : { act, run, pod, known };
+  }
+
+  function measure(): void {
+    const current = unsettled();
+    if (current === null) return;
+    const { act, run, pod, known } = current;
+    const result = {
+      ...actResultOf(act, run, pod, podOf(log.state(), pod.id).cluster),
+      ...(merged?.round === run.round && merged.told !== null && { merged: merged.told.value }),
+    };
+    if (JSON.stringify(known) !== JSON.stringify(result))
+      options.onMeasured({ type: "measured", act: act.id, round: run.round, result });
+  }
+
+  function refresh(): void {
+    if (running().way.run?.step !== "explain" || clock.now() - measuredAt < measureEveryMs) return;
+    const current = unsettled();
+    if (current === null) return;
+    const { act, run, pod } = current;
+
+    const isMerging = act.heal && clock.wall() - run.sinceMs < mergedByMs && !pod.hasCaughtUp(run.sinceMs);
+    if (isMerging && current.known === null) return;
+    measuredAt = clock.now();
+    if (act.runs === undefined) measure();
+    // What the class's function made is the result, so there is none before the sites have answered.
+    else
+      void askMerged(act, pod, run.round)
+        .then(() => running().way.run?.round === run.round && measure())
+        .catch(options.onError);
+  }
+
+  /** Asks the cities for the merged value until all agree on one. That one stands, whatever is written afterwards. */
+  async function askMerged(act: Act, pod: Pod, round: number): Promise<void> {
+    const stands = () => merged?.round === round && merged.stands;
+    if (stands()) return;
+    const found = await inspectSites(pod, podOf(log.state(), pod.id).sites);
+    if (stands()) return;
+    const told = mergedOf(found, taskOf(act).key, pod.act().takenOut);
+    merged = { round, told, stands: told?.isAgreed === true && found.length >= pod.awake().length };
+  }
+
+  return { refresh, measure };
+}
+
+/**
+ * What the act has come to so far, and which answer to its question that makes true. `formed` is the system that the
+ * act began with: a teacher may have taken another one to the class.
+ */
+function actResultOf(act: Act, run: ActRun, pod: Pod, formed: Cluster): ActResult {
+  const { result, measures } = pod.act();
+  const { cluster } = pod.coordinator.snapshot().view;
+  const missing = [...pod.missing()];
+  const isOwn = canonicalJson(cluster) !== canonicalJson(formed);
+  return {
+    ...result,
+    ...(missing.length > 0 && { missing }),
+    // What an act promises holds for its own system.
+    ...verdictOf(isOwn ? { ...act, expect: [] } : act, run, measures),
+    ...(isOwn && { system: chosenSystem(cluster) }),
+  };
+}

@@ -1,0 +1,128 @@
+import type { Absence } from "../../lib/history/outages/absences";
+import type { Json } from "../../lib/kernel/json";
+import type { SiteId } from "../../lib/protocol/ids";
+import type { SeatState } from "../lab/state";
+import type { Connections } from "./connections";
+import type { PodTrace } from "./pod-trace";
+
+/**
+ * Which tabs the server can really reach, whatever faults are injected. Records each absence in the trace
+ * (`lib/history/outages/absences.ts`).
+ */
+export type Reachability = {
+  /** A heartbeat or a trace batch arrived from the site. */
+  readonly heard: (site: SiteId) => void;
+  readonly connected: (site: SiteId) => void;
+  /** `reason` is Socket.IO's. */
+  readonly disconnected: (site: SiteId, reason: string) => void;
+  /** A heartbeat is overdue, so what the site last reported may no longer hold. */
+  readonly isOverdue: (site: SiteId) => boolean;
+  readonly unreachable: () => readonly SiteId[];
+  readonly close: () => void;
+};
+
+type ReachabilityOptions = {
+  readonly connections: Connections;
+  readonly trace: Pick<PodTrace, "record" | "nowMs">;
+  /** The seats that run this pod's sites. */
+  readonly seats: () => readonly SeatState[];
+  readonly heartbeatMs: () => number;
+  readonly isPaused: (site: SiteId) => boolean;
+  /** Absences in the trace; null until the part from before a server restart has been read. */
+  readonly recorded: () => readonly Absence[] | null;
+  readonly isSettling: () => boolean;
+  readonly onChange: () => void;
+};
+
+/** Silence is counted in ticks rather than by the clock, so that a stalled server blames no tab. */
+const tickMs = 250;
+const overdueHeartbeats = 1.5;
+const unreachableHeartbeats = 3;
+/** Hidden tabs cannot keep a shorter interval. */
+const minHeartbeatMs = 1_000;
+
+export function createReachability(options: ReachabilityOptions): Reachability {
+  const { connections, trace } = options;
+  const lastHeard = new Map<SiteId, { readonly atMs: number; ticks: number }>();
+  /** The incarnation that each site last connected with: returning with the same one means that it kept running. */
+  const incarnations = new Map(options.seats().map(({ site, incarnation }) => [site, incarnation]));
+  const away = new Set<SiteId>();
+  /** The seats as they were when this server process opened the pod; null once they have been accounted for. */
+  let inherited: readonly SeatState[] | null = options.recorded() === null ? options.seats() : null;
+  const openedMs = trace.nowMs();
+  const timer = setInterval(tick, tickMs);
+
+  function record(verb: string, fields: Json): void {
+    trace.record("coordinator", { kind: "fault", verb, fields, cause: "accident" });
+    options.onChange();
+  }
+
+  function lose(site: SiteId, reason: string, silentSinceMs: number | null): void {
+    if (away.has(site)) return;
+    away.add(site);
+    if (silentSinceMs === null) record("crash", { site, reason });
+    else record("isolate", { site, reason, sinceMs: silentSinceMs });
+  }
+
+  function regain(site: SiteId, before = incarnations.get(site)): void {
+    const tab = connections.at(site);
+    if (tab?.sockets.control === undefined) return;
+    incarnations.set(site, tab.incarnation);
+    if (!away.delete(site)) return;
+    if (tab.incarnation === before) record("reconnect", { site, reason: "heard again" });
+    else record("restart", { site });
+  }
+
+  function missedHeartbeats(site: SiteId): number {
+    const ticks = lastHeard.get(site)?.ticks ?? 0;
+    return ticks === 0 ? 0 : ((ticks - 1) * tickMs) / Math.max(minHeartbeatMs, options.heartbeatMs());
+  }
+
+  function tick(): void {
+    for (const [site, heard] of lastHeard) {
+      const sendsHeartbeats =
+        connections.at(site)?.sockets.coordination !== undefined && !options.isPaused(site);
+      heard.ticks = sendsHeartbeats ? heard.ticks + 1 : 0;
+      if (missedHeartbeats(site) >= unreachableHeartbeats) lose(site, "no heartbeat", heard.atMs);
+    }
+    if (inherited !== null && !options.isSettling()) accountFor(inherited);
+  }
+
+  /** After a server restart: ends the absences of students who are back, and begins those of students who are not. */
+  function accountFor(seats: readonly SeatState[]): void {
+    const recorded = options.recorded();
+    if (recorded === null) return;
+    inherited = null;
+    for (const { site, incarnation, isBot } of seats) {
+      if (away.has(site)) continue;
+      if (recorded.some((absence) => absence.site === site && absence.toMs === null)) {
+        away.add(site);
+        regain(site, incarnation);
+      } else if (!isBot && connections.at(site) === null)
+        lose(site, "not back after a server restart", openedMs);
+    }
+  }
+
+  return {
+    heard(site) {
+      lastHeard.set(site, { atMs: trace.nowMs(), ticks: 0 });
+      regain(site);
+    },
+    connected(site) {
+      const heard = lastHeard.get(site);
+      // The tab gave up its old connection before the server had noticed anything.
+      if (heard !== undefined && missedHeartbeats(site) >= overdueHeartbeats)
+        lose(site, "no heartbeat", heard.atMs);
+      lastHeard.delete(site);
+      regain(site);
+    },
+    disconnected(site, reason) {
+      lose(site, reason, reason === "ping timeout" ? (lastHeard.get(site)?.atMs ?? trace.nowMs()) : null);
+      lastHeard.delete(site);
+    },
+    isOverdue: (site) => missedHeartbeats(site) >= overdueHeartbeats,
+    unreachable: () =>
+      away.size === 0 ? [] : options.seats().flatMap(({ site }) => (away.has(site) ? [site] : [])),
+    close: () => clearInterval(timer),
+  };
+}

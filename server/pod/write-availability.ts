@@ -1,0 +1,34 @@
+import type { TraceBody } from "../../lib/protocol/trace";
+
+/** Looks whether any site can save a write, and traces when that changes: a stopwatch runs by it. */
+export function watchAbility(options: {
+  readonly whyNobodyWrites: () => string | null;
+  /** False until a site has told of itself: then nobody knows. */
+  readonly isKnown: () => boolean;
+  readonly record: (body: TraceBody) => void;
+}): { readonly downForMs: () => number; readonly close: () => void } {
+  let downForMs = 0;
+  let isKnown = false;
+  let canWrite: boolean | null = null;
+  /** The last reading. A change counts only after two equal readings, so that a passing state is not traced. */
+  let seen: boolean | null = null;
+
+  function look(): void {
+    isKnown ||= options.isKnown();
+    if (!isKnown) return;
+    const why = options.whyNobodyWrites();
+    const isAble = why === null;
+    if (isAble === seen && isAble !== canWrite) {
+      canWrite = isAble;
+      const text = isAble ? "Writes can be saved." : `No write can be saved. ${why}.`.slice(0, 500);
+      options.record({ kind: "note", text, canWrite });
+    }
+    seen = isAble;
+    downForMs = isAble ? 0 : downForMs + lookEveryMs;
+  }
+
+  const looking = setInterval(look, lookEveryMs);
+  return { downForMs: () => downForMs, close: () => clearInterval(looking) };
+}
+
+const lookEveryMs = 250;

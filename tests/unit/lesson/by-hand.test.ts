@@ -1,0 +1,140 @@
+import { expect, test } from "vitest";
+import { must } from "../../../lib/kernel/assert";
+import { conduct } from "../../../lib/lesson/conductor";
+import { lessonOf } from "../../../lib/lesson/read";
+import { type LessonEvent, lobby, type Progress } from "../../../lib/lesson/state";
+import type { SiteId } from "../../../lib/protocol/ids";
+import { cities } from "../../../lib/scenario/cities";
+
+const [mumbai, frankfurt] = ["mumbai", "frankfurt"] as [SiteId, SiteId];
+const byHand = { withinMs: 20_000 };
+const say = { predict: "Ask.", break: "Break.", see: "See.", explain: "Explain." };
+
+const lessonWith = (lines: readonly object[]) =>
+  lessonOf({
+    name: "L",
+    minutes: 5,
+    acts: [
+      {
+        id: "a",
+        title: "A",
+        minutes: 5,
+        cluster: { preset: "postgres-async" },
+        task: { do: "vote" },
+        say,
+        break: lines,
+      },
+    ],
+  });
+
+/** An act of six cities at its first step. Each call returns the verbs that the lab injects. */
+function play(lines: readonly object[], { isBot = false, step = "break" as "break" | "predict" } = {}) {
+  const read = lessonWith(lines);
+  const lesson = must(read.ok ? read.value : null, "a valid lesson");
+  const here = cities.slice(0, 6).map(({ id, lat, lon }) => ({ site: id, lat, lon, isBot }));
+  let state = lobby;
+  function send(event: LessonEvent) {
+    const turn = conduct(lesson, state, event);
+    const { commands, state: next } = must(turn.ok ? turn.value : null, "an accepted event");
+    state = next;
+    return commands.flatMap((command) => (command.do === "perform" ? [command.verb] : []));
+  }
+  send({ type: "act", atMs: 0, here, id: "a", step });
+  return {
+    send,
+    run: () => must(state.run, "an act"),
+    next: (atMs: number) => send({ type: "next", atMs, here }),
+    tick: (atMs: number, failed: Partial<Progress["failed"]> = {}, leader = mumbai) =>
+      send({
+        type: "tick",
+        atMs,
+        progress: {
+          leader,
+          isReady: true,
+          savedBy: {},
+          failed: { unreachable: [], crashed: [], isolated: [], ...failed },
+        },
+      }),
+  };
+}
+
+const closeTab = { do: "crash", site: "$leader", byHand };
+const crashed = [{ do: "crash", site: mumbai, disk: "kept" }];
+
+test("the act waits for the student, and injects nothing once the tab is closed", () => {
+  const act = play([closeTab]);
+  expect(act.tick(0)).toEqual([]);
+  expect(act.run().asking).toMatchObject({ do: "crash", sites: [mumbai], done: [] });
+  expect(act.tick(5_000, { unreachable: [mumbai] })).toEqual([]);
+  expect(act.run()).toMatchObject({ step: "see", asking: null, isOffScript: false });
+});
+
+test("the lab injects the step at the timeout, which does not run while the clock is stopped", () => {
+  const act = play([closeTab]);
+  act.tick(0);
+  act.send({ type: "stop", atMs: 1_000 });
+  act.send({ type: "go", atMs: 11_000 });
+  expect(act.tick(29_999)).toEqual([]);
+  expect(act.tick(30_000)).toEqual(crashed);
+});
+
+test("the lab injects the step when the teacher presses Next, and at once for a bot", () => {
+  const act = play([closeTab]);
+  act.tick(0);
+  act.next(2_000);
+  expect(act.tick(2_100)).toEqual(crashed);
+  expect(play([closeTab], { isBot: true }).tick(0)).toEqual(crashed);
+});
+
+test("the button works once, and only for the student and the step concerned", () => {
+  const act = play([closeTab]);
+  act.tick(0);
+  expect(act.send({ type: "assist", site: frankfurt, do: "crash" })).toEqual([]);
+  expect(act.send({ type: "assist", site: mumbai, do: "heal" })).toEqual([]);
+  expect(act.send({ type: "assist", site: mumbai, do: "crash" })).toEqual(crashed);
+  expect(act.send({ type: "assist", site: mumbai, do: "crash" })).toEqual([]);
+});
+
+test.each([{ byHand }, {}])(
+  "a primary that fails early counts as the step, and its successor is spared: %j",
+  (how) => {
+    const act = play([{ afterMs: 6_000, do: "crash", site: "$leader", ...how }], { step: "predict" });
+    act.tick(0);
+    act.tick(1_000, { unreachable: [mumbai] }, frankfurt);
+    act.next(2_000);
+    expect(act.tick(2_100, { unreachable: [mumbai] }, frankfurt)).toEqual([]);
+    expect(act.run()).toMatchObject({ step: "see", places: { $leader: [mumbai] } });
+  },
+);
+
+test("after a primary has merely reloaded during the question, its successor is asked", () => {
+  const act = play([closeTab], { step: "predict" });
+  act.tick(0);
+  act.tick(1_000, { unreachable: [mumbai] }, frankfurt);
+  act.tick(2_000, {}, frankfurt);
+  act.next(3_000);
+  act.tick(3_100, {}, frankfurt);
+  expect(act.run().asking?.sites).toEqual([frankfurt]);
+});
+
+test("each member of a group ends up alone, and all of them are asked to reconnect", () => {
+  const act = play([
+    { do: "isolate", site: "$few", byHand },
+    { afterMs: 1_000, do: "heal", byHand },
+  ]);
+  act.tick(0);
+  const few = act.run().asking?.sites ?? [];
+  expect(few).toHaveLength(3);
+  const [unreachable, isolated] = [few.slice(0, 1), few.slice(1)];
+  expect(act.tick(20_000, { unreachable })).toEqual(isolated.map((site) => ({ do: "isolate", site })));
+  act.tick(21_000, { unreachable, isolated });
+  expect(act.run().asking?.sites.toSorted()).toEqual(few.toSorted());
+  expect(act.tick(41_000, { isolated })).toEqual([{ do: "heal" }]);
+});
+
+test("a step that no student can carry out is refused", () => {
+  expect(lessonWith([{ ...closeTab, do: "pause" }]).ok).toBe(false);
+  expect(lessonWith([{ ...closeTab, disk: "lost" }])).toMatchObject({
+    error: { path: "$.acts[0].break[0].disk" },
+  });
+});
