@@ -1,0 +1,91 @@
+import { expect, type Page } from "@playwright/test";
+import { command, createLab, lessonReport, reportToken } from "./lab-server";
+import { test } from "./story";
+import { openClass, openSeat, primaryOf, putUntilOk, run, state, until } from "./tabs";
+
+const headline = (page: Page) => page.getByRole("heading", { level: 1 });
+
+test("the join link leads back to the same city and disk after every tab was closed", async ({
+  context,
+  server,
+}) => {
+  const lab = await createLab(server, { lesson: "hands-on" });
+  const tabs = await openClass(context, server, lab, 3);
+  await command(server, lab, { do: "act", id: "offline-crdt" });
+  await command(server, lab, { do: "lock" });
+  for (const tab of tabs) await putUntilOk(tab, tab.site, "was here");
+  for (const { page } of tabs) await page.close();
+
+  const back = await Promise.all(tabs.map(() => openSeat(context, lab.seatUrl)));
+  expect(back.map(({ site }) => site).sort()).toEqual(["frankfurt", "mumbai", "virginia"]);
+  for (const tab of back)
+    await until(tab, "has every write", ({ keys }) => tabs.every(({ site }) => site in keys));
+});
+
+test("a single server that stays closed is not said to be back until it is", async ({
+  context,
+  page: projector,
+  server,
+}) => {
+  const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
+  const [only, client] = [await openSeat(context, lab.seatUrl), await openSeat(context, lab.seatUrl)];
+  await projector.goto(`${server.origin}/screen/${lab.code}`);
+  await command(server, lab, { do: "act", id: "one-server", step: "break" });
+  await putUntilOk(client, "x", 1);
+  await command(server, lab, { do: "next" });
+  await until(only, "is asked to close", ({ act }) => act?.prompt === "close-tab");
+  await only.page.close();
+  await expect(headline(projector)).toHaveText("Everything was in Mumbai.");
+  await expect(projector.getByText("nobody can write", { exact: true })).toBeVisible();
+  await command(server, lab, { do: "next" });
+  await expect(headline(projector)).toContainText("Still down after");
+  await expect(projector.getByRole("heading", { name: "Provisional" })).toBeVisible();
+  await expect(projector.getByText(/was back|leads now/)).toBeHidden();
+
+  await openSeat(context, lab.seatUrl);
+  await expect(projector.getByText("until Mumbai was back")).toBeVisible();
+  await expect(projector.getByRole("heading", { name: "Provisional" })).toBeHidden();
+});
+
+test("a primary that closes early is the only one to fail, and projector, phone and report agree on its lost votes", async ({
+  context,
+  page: projector,
+  server,
+}) => {
+  const lab = await createLab(server, { lesson: "taster" });
+  const tabs = await openClass(context, server, lab, 3);
+  await projector.goto(`${server.origin}/screen/${lab.code}`);
+  await command(server, lab, { do: "act", id: "leader-dies", step: "break" });
+  const primary = await primaryOf(tabs);
+  await putUntilOk(primary, "x", 1);
+  await command(server, lab, { do: "traffic", ratePerSec: 30 });
+  await command(server, lab, { do: "next" });
+  await until(primary, "is cut off", ({ links }) => links.every(({ status }) => status === "cut"));
+  for (let n = 0; n < 3; n += 1) expect((await run(primary, "increment", "votes", 1)).status).toBe("ok");
+  const { lsn } = (await state(primary)).position;
+  await until(primary, "has saved background traffic too", ({ position }) => position.lsn > lsn + 1);
+  await primary.page.close();
+
+  await primaryOf(tabs.filter((tab) => tab !== primary));
+  const back = await openSeat(context, lab.seatUrl);
+  await expect(headline(projector)).toContainText("3 saved votes are gone.", { timeout: 40_000 });
+  await expect(projector.getByText("Mumbai lost 3")).toBeVisible();
+  await expect(projector.getByText(/Background traffic lost \d+ write/)).toBeVisible();
+  await expect(headline(back.page)).toHaveText("3 were saved, and then they were lost.");
+  expect((await lessonReport(server, lab)).acts[0]?.result).toMatchObject({
+    leaderChanges: 1,
+    gone: ["mumbai"],
+  });
+  await projector.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
+  await expect(headline(projector)).toContainText("You lost 3 votes.");
+});
+
+test("the lesson editor hands a step to the students", async ({ page, server }) => {
+  await page.goto(`${server.origin}/lessons`);
+  await page.getByRole("link", { name: "Make “Failover, hands on” yours" }).click();
+  await page.getByRole("button", { name: "dies by hand" }).click();
+  await page.getByRole("radio", { name: "The lab", exact: true }).press("Space");
+  await expect(page.getByRole("button", { name: "dies", exact: true })).toBeVisible();
+  await page.getByRole("radio", { name: "The students, by hand" }).press("Space");
+  await expect(page.getByLabel("The lab does it for them after")).toHaveValue("20");
+});

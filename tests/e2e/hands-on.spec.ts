@@ -1,0 +1,213 @@
+import { expect as base, type Page } from "@playwright/test";
+import { must } from "../../lib/kernel/assert";
+import { openFile } from "../../lib/tools/solo/replay";
+import { type Phone, test } from "./classroom";
+import { command, createLab, lessonReport, readLab } from "./lab-server";
+import { meshed, openDetails, putUntilOk, state } from "./tabs";
+
+const expect = base.configure({ timeout: 45_000 });
+const headline = (page: Page) => page.getByRole("heading", { level: 1 });
+const stateOf = (phone: Phone) => state({ page: phone.page() });
+
+test.use({ viewport: { width: 1920, height: 1080 }, actionTimeout: 45_000 });
+test.describe.configure({ timeout: 400_000 });
+
+async function vote(phone: Phone, times: number): Promise<void> {
+  for (let n = 0; n < times; n += 1)
+    await phone.page().getByRole("button", { name: "Vote", exact: true }).click();
+}
+
+/** Waits until `count` phones show this prompt, and returns them. */
+async function asked(phones: readonly Phone[], prompt: string, count: number): Promise<[Phone, ...Phone[]]> {
+  async function prompted(): Promise<Phone[]> {
+    const states = await Promise.all(phones.map(stateOf));
+    return phones.filter((_, i) => states[i]?.act?.prompt === prompt);
+  }
+  await expect.poll(prompted).toHaveLength(count);
+  return (await prompted()) as [Phone, ...Phone[]];
+}
+
+test("students play the hands-on lesson by closing tabs and taking phones offline", { tag: "@long" }, async ({
+  classroom: { server, newPhone },
+  page: projector,
+}) => {
+  const lab = await createLab(server, { lesson: "hands-on" });
+  const phones = [await newPhone(), await newPhone(), await newPhone(), await newPhone()];
+  for (const phone of phones) await phone.scan(lab.code);
+  await projector.goto(`${server.origin}/screen/${lab.code}`);
+  await command(server, lab, { do: "lock" });
+
+  async function beginAct(): Promise<void> {
+    await expect(async () => {
+      // A Next just after an automatic step is ignored.
+      const { lesson } = await readLab<{ lesson: { act: { step: string } | null } }>(server, lab);
+      if (lesson.act?.step !== "predict") await command(server, lab, { do: "next" });
+      expect(lesson.act?.step).toBe("predict");
+    }).toPass();
+    for (const phone of phones) await phone.page().getByRole("button", { name: /^B:/ }).click();
+    await expect(projector.getByText("4of 4 have answered")).toBeVisible();
+    await command(server, lab, { do: "next" });
+    for (const phone of phones) await vote(phone, 3);
+  }
+
+  await test.step("the primary closes its tab", async () => {
+    await beginAct();
+    const [primary] = await asked(phones, "close-tab", 1);
+    await expect(headline(projector)).toHaveText("Are you Mumbai? Close your tab now.");
+    await primary.page().close({ runBeforeUnload: true });
+    await expect(projector.getByLabel("How to rejoin")).toContainText(["Mumbai is unreachable"]);
+    await expect(headline(projector)).toHaveText("Are you Mumbai? Come back now.");
+    await expect(projector.getByLabel("How to rejoin")).toContainText(lab.code);
+    expect(await primary.scan(lab.code)).toBe("mumbai");
+    await expect(projector.getByLabel("Failover times")).toContainText("Mumbai shut down");
+  });
+
+  await test.step("the new primary loses its network", async () => {
+    await beginAct();
+    const [primary] = await asked(phones, "go-offline", 1);
+    primary.loseSignal();
+    await expect(projector.getByRole("timer", { name: "Nobody can write" })).toBeVisible();
+    await expect(headline(primary.page())).toHaveText("You’re offline.");
+    await expect(headline(projector)).toContainText("Reconnect now.");
+    primary.goOnline();
+    await expect(projector.getByLabel("Failover times").getByRole("listitem")).toHaveText([
+      /shut down/,
+      /heartbeat timeout\d\.\d s/,
+    ]);
+  });
+
+  for (const rule of ["lww", "crdt"])
+    await test.step(`half the class goes offline under ${rule}`, async () => {
+      await beginAct();
+      const [real, helped = real] = await asked(phones, "go-offline", 2);
+      const online = must(
+        phones.find((phone) => phone !== real && phone !== helped),
+        "an online phone",
+      );
+      expect((await stateOf(real)).links.map(({ via }) => via)).toContain("direct");
+      real.goOffline();
+      await expect(projector.getByText("1 of 2")).toBeVisible();
+      await helped.page().getByRole("button", { name: "Disconnect me instead" }).click();
+      for (const [phone, times] of [
+        [real, 7],
+        [helped, 4],
+      ] as const) {
+        await expect(headline(phone.page())).toHaveText("You’re offline. Keep voting.");
+        await vote(phone, times);
+        await expect(phone.page().getByRole("status")).toHaveText(`${times} votes saved on this device only`);
+      }
+      await vote(online, 5);
+      await openDetails({ page: real.page() });
+      await real.page().getByRole("button", { name: "Close" }).click();
+      await expect(headline(projector)).toHaveText("Are you offline? Reconnect now.");
+      real.goOnline();
+      await helped.page().getByRole("button", { name: "Reconnect me" }).click();
+      await expect(headline(projector)).toContainText("16 votes were cast.");
+      await expect(headline(projector)).toContainText(/Last write wins (kept|keeps) 5\./);
+      await expect(headline(projector)).toContainText("The CRDT kept 16.");
+      await expect(real.page().getByText("last write wins keeps 5 and a CRDT keeps 16")).toBeVisible();
+      if (rule === "crdt")
+        for (const phone of phones) expect((await stateOf(phone)).keys.votes).toBe(12 + 16);
+      else await expect(headline(real.page())).toContainText("were saved, and then they were lost.");
+    });
+
+  const { acts } = await lessonReport(server, lab);
+  expect(acts.map(({ expected }) => expected)).toEqual(Array(4).fill([0, 4, 0]));
+  expect(acts.map(({ result }) => result?.truth)).toEqual([0, 1, 1, 0]);
+  expect(acts[1]?.result?.failover?.from).toBe(acts[0]?.result?.failover?.to);
+  expect(acts[1]?.result?.downMs).toBeGreaterThan(1500);
+});
+
+test("a student who returns after the act learns what was lost, and the provisional result is corrected", {
+  tag: "@long",
+}, async ({ classroom: { server, newPhone }, page: projector }) => {
+  const lab = await createLab(server, { lesson: "hands-on" });
+  const [stays, closes, waits] = [await newPhone(), await newPhone(), await newPhone()];
+  for (const phone of [stays, closes, waits]) await phone.scan(lab.code);
+  await projector.goto(`${server.origin}/screen/${lab.code}`);
+  await command(server, lab, { do: "act", id: "offline-crdt", step: "break" });
+  for (const phone of [stays, closes, waits]) await vote(phone, 1);
+  for (const phone of [stays, closes, waits])
+    await expect.poll(async () => (await stateOf(phone)).keys.votes).toBe(3);
+  for (const phone of [closes, waits]) phone.goOffline();
+  for (const phone of [closes, waits]) {
+    await expect(headline(phone.page())).toContainText("You’re offline.");
+    await vote(phone, 6);
+    await expect(phone.page().getByRole("status")).toContainText("6 votes");
+  }
+  await closes.page().close();
+  await command(server, lab, { do: "next" });
+  await expect(projector.getByText(/Go offline now|Reconnect now/).first()).toBeVisible();
+  await command(server, lab, { do: "next" });
+  await expect(projector.getByRole("heading", { name: "Provisional" })).toBeVisible();
+  await command(server, lab, { do: "skip" });
+  await server.kill();
+  await server.start();
+
+  for (const phone of [closes, waits]) phone.goOnline();
+  await closes.scan(lab.code);
+  for (const phone of [closes, waits])
+    await expect(headline(phone.page())).toHaveText("You lost 6 of 7 saved votes.");
+  await expect(projector.getByRole("heading", { name: "Provisional" })).toBeHidden();
+  const { acts, cities } = await lessonReport(server, lab);
+  expect(acts[0]?.result).toMatchObject({ saved: 15, lostWrites: 12 });
+  expect(acts[0]?.result?.missing).toBeUndefined();
+  expect(cities.map(({ deeds }) => deeds[0]?.own)).toEqual([
+    { saved: 1, lost: 0 },
+    { saved: 7, lost: 6 },
+    { saved: 7, lost: 6 },
+  ]);
+});
+
+test("without a lesson, writes made offline are counted although the page was reloaded offline", {
+  tag: "@long",
+}, async ({ classroom: { server, newPhone }, page: projector }) => {
+  const lab = await createLab(server, { preset: "dynamodb-global-tables", sites: 2 });
+  const [online, offline] = [await newPhone(), await newPhone()];
+  await online.scan(lab.code);
+  const city = await offline.scan(lab.code);
+  await projector.goto(`${server.origin}/screen/${lab.code}`);
+  await meshed([online, offline].map((phone) => ({ page: phone.page(), site: "a phone" })));
+  offline.goOffline();
+  await expect(headline(projector)).toHaveText(/is unreachable\.$/);
+  await expect(headline(offline.page())).toHaveText("You’re offline. Keep voting.");
+  await vote(offline, 19);
+  await expect(offline.page().getByRole("status")).toContainText("19 votes");
+  // The browser would take minutes to give up on its open connection.
+  await offline.page().route("**", (route) => route.abort("internetdisconnected"));
+  await expect(offline.page().reload()).rejects.toThrow();
+  await vote(online, 2);
+  offline.goOnline();
+  expect(await offline.scan(lab.code)).toBe(city);
+  await expect(headline(offline.page())).toHaveText("19 were saved, and then they were lost.");
+  await expect(offline.page().getByText("last write wins counts 2, a CRDT counts 21")).toBeVisible();
+  await expect
+    .poll(() => readLab(server, lab, "/report"))
+    .toMatchObject({ missing: [], metrics: { lostWrites: 19 }, ledger: { ackedWrites: 21, unaccounted: 0 } });
+
+  const trace = await fetch(`${server.origin}/api/labs/${lab.code}/trace`, {
+    headers: { authorization: `Bearer ${lab.key}` },
+  });
+  const opened = openFile(await trace.text());
+  const pictures = opened.ok && opened.value.is === "recording" ? opened.value.run.replay.pictures : [];
+  expect(pictures.flatMap(({ sides }) => sides)).toContainEqual(
+    expect.objectContaining({ cities: [city], canWrite: true }),
+  );
+  expect(pictures.at(-1)?.sides).toEqual([]);
+});
+
+test("the console offers to restart an act that has lost its quorum to sleeping phones", {
+  tag: "@long",
+}, async ({ classroom: { server, newPhone }, page: teacher }) => {
+  const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
+  const [awake, ...sleepers] = [await newPhone(), await newPhone(), await newPhone()];
+  const site = await awake.scan(lab.code);
+  for (const phone of sleepers) await phone.scan(lab.code);
+  await teacher.goto(lab.consoleUrl);
+  await command(server, lab, { do: "act", id: "your-own-system" });
+  await putUntilOk({ page: awake.page(), site }, "x", 1);
+  for (const phone of sleepers) phone.setAsleep(true);
+  await expect(teacher.getByText(/^Nobody can write: .* and .* are unreachable/)).toBeVisible();
+  await teacher.getByRole("button", { name: /^Restart with those present/ }).click();
+  await putUntilOk({ page: awake.page(), site }, "x", 2);
+});
