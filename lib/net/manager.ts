@@ -96,3 +96,17 @@ function hastyWebSocket(network: Network) {
     }
   };
 }
+
+/**
+ * Drops an acknowledgement if its namespace has disconnected since the request. Socket.IO would send it anyway, and its
+ * server takes that for a protocol error and closes the whole connection.
+ */
+export function whileConnected<Reply>(
+  socket: { readonly id?: string | undefined },
+  ack: (reply: Reply) => void,
+): (reply: Reply) => void {
+  const { id } = socket;
+  return (reply) => {
+    if (socket.id === id) ack(reply);
+  };
+}

@@ -1,6 +1,7 @@
 import type { Socket } from "socket.io-client";
 import { allParts } from "../../lib/engine/all-parts";
 import type { Peer } from "../../lib/net/link";
+import { whileConnected } from "../../lib/net/manager";
 import { type OpenRelay, type Relay, type RelayEvents, relayOverSocket } from "../../lib/net/relay";
 import { every } from "../../lib/net/timing";
 import type { CoordinatorToSite } from "../../lib/protocol/coordination/message";
@@ -147,7 +148,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
 
   const onMessage = (message: CoordinatorToSite) => process.running()?.runtime.coordination(message);
   const onRequest = (request: EdgeRequest, answer: (outcome: Outcome | null) => void) =>
-    void run(request).then(answer, onError);
+    void run(request).then(whileConnected(edge, answer), onError);
   coordination.on("message", onMessage);
   edge.on("request", onRequest);
 

@@ -102,7 +102,7 @@ export function createSeatAtWork(
       const act = openQuestion();
       if (act === null) return false;
       latestAnswer = index;
-      // The connection can drop just after a question appears, while the seat moves to the new act.
+      // A phone that has just woken up may still be reconnecting.
       const giveUpAt = connection.timing.now() + answerRetryMs;
       return connection.untilAnswered(async () =>
         openQuestion() === act && connection.timing.now() < giveUpAt

@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { createFollower } from "../../kernel/changes";
 import type { Result } from "../../kernel/result";
+import { whileConnected } from "../../net/manager";
 import {
   type CoordinatorToSite,
   coordinatorToSiteSchema,
@@ -171,7 +172,9 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     checked(coordinatorToSiteSchema, value, bad("COORDINATION"), events.onCoordination),
   );
   edge.on("request", (value: EdgeRequest, answer) =>
-    checked(edgeSchema, value, bad("EDGE"), (request) => events.onEdge(request, answer)),
+    checked(edgeSchema, value, bad("EDGE"), (request) =>
+      events.onEdge(request, whileConnected(edge, answer)),
+    ),
   );
 
   async function ask<T>(

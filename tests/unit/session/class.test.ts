@@ -88,3 +88,26 @@ test("a site whose tab is closed stays down, and the student who returns goes on
   await expect.poll(async () => (await stateOf(back)).keys.votes).toBeGreaterThanOrEqual(2);
   await expect.poll(() => vote(back)).toBe("ok");
 });
+
+test("a seat stays connected when an act ends while its site is serving requests", async () => {
+  const lab = await rig.createLab({ lesson: "active-passive-or-active-active" });
+  const page = await rig.openSeat(lab.code);
+  let reconnects = 0;
+  page.on("websocket", (socket) =>
+    socket.on("framesent", ({ payload }) => {
+      if (String(payload).startsWith("40/lab,")) reconnects += 1;
+    }),
+  );
+  await expect.poll(async () => (await look(page)).server).toBe("connected");
+  reconnects = 0;
+  for (let round = 1; round <= 8; round += 1) {
+    await rig.command(lab, { do: "act", id: "one-server" });
+    await expect.poll(() => vote(page)).toBe("ok");
+    const { lsn } = (await stateOf(page)).position;
+    await rig.command(lab, { do: "disk", site: "mumbai", delayMs: 1000 });
+    await rig.command(lab, { do: "traffic", ratePerSec: 50 });
+    await expect.poll(async () => (await stateOf(page)).position.lsn).toBeGreaterThan(lsn);
+  }
+  await rig.endLab(lab);
+  expect(reconnects).toBe(0);
+});
