@@ -65,10 +65,11 @@ test("a room has places for a few devices, and gives them back", async () => {
   await until("all are there", () => devices.every((device) => device.room()?.devices.length === devicesMax));
   const late = open();
   await new Promise((resolve) => late.socket.once("disconnect", resolve));
-  for (const { socket } of devices) socket.close();
+  devices.pop()?.socket.close();
+  await until("one has left", () => devices[0]?.room()?.devices.length === devicesMax - 1);
   const next = open();
-  await until("there is a place again", () => next.room()?.devices.length === 1 || !next.socket.connected);
-  next.socket.close();
+  expect((await until("the next device is admitted", next.room)).devices).toHaveLength(devicesMax);
+  for (const { socket } of [...devices, next]) socket.close();
 });
 
 test("a page that was forgotten open keeps its place until another device needs it", async () => {
