@@ -1,6 +1,6 @@
-import { accessSync, constants, existsSync } from "node:fs";
-import { delimiter, join } from "node:path";
+import { existsSync } from "node:fs";
 import { chromium } from "playwright";
+import { findOnPath } from "./programs";
 
 /**
  * Root needs `--no-sandbox`; candidates on loopback make the tests independent of the machine's network;
@@ -14,7 +14,7 @@ export const flags = [
 ];
 const namesOnPath = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 /** Debian's package and program of it have one name. */
-export const shellOnPath = "chromium-headless-shell";
+const shellOnPath = "chromium-headless-shell";
 
 /**
  * The browser as people have it: `FAULTLINE_CHROMIUM`, else the one Playwright installed, else one on
@@ -39,20 +39,4 @@ export function headlessShell(): { readonly executablePath?: string; readonly ar
   return found === null ? { args } : { executablePath: found, args };
 }
 
-export const hasHeadlessShell = () => hasPlaywrights() || findOnPath([shellOnPath]) !== null;
-
 const hasPlaywrights = () => existsSync(chromium.executablePath());
-
-function findOnPath(names: readonly string[]): string | null {
-  const folders = (process.env.PATH ?? "").split(delimiter);
-  return folders.flatMap((folder) => names.map((name) => join(folder, name))).find(isExecutable) ?? null;
-}
-
-function isExecutable(file: string): boolean {
-  try {
-    accessSync(file, constants.X_OK);
-    return true;
-  } catch {
-    return false;
-  }
-}

@@ -1,9 +1,37 @@
 import { availableParallelism } from "node:os";
 import { playwright } from "@vitest/browser-playwright";
-import { defineConfig } from "vitest/config";
+import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { headlessShell } from "./find-chromium";
 
-/** Two projects: pure code and servers in Node, and code that needs a real browser in one. */
+/** These start Chromium, Redis or nginx. */
+const integration = [
+  "tests/contract/{lab-store,released-merge,released-seats}.test.ts",
+  "tests/server/{deploy,peers}.test.ts",
+  "tests/unit/session/{class,seat}.test.ts",
+];
+/** These run in real time, and wait more than they compute. */
+const realTime = ["tests/{server,contract,unit/session}/**/*.test.ts", "tests/unit/net/page.test.ts"];
+const failover = "tests/server/failover.test.ts";
+const mocked = "tests/sim/rules.test.ts";
+const corpus = "tests/unit/corpus.test.ts";
+
+function inNode(
+  name: string,
+  test: NonNullable<TestProjectInlineConfiguration["test"]>,
+): TestProjectInlineConfiguration {
+  return {
+    extends: true,
+    test: {
+      name,
+      // Sharing modules between test files halves the time.
+      isolate: false,
+      // With the default of 16 MB, a fifth of a simulation's time goes into garbage collection.
+      execArgv: ["--max-semi-space-size=64"],
+      ...test,
+    },
+  };
+}
+
 export default defineConfig({
   resolve: { alias: { "@": process.cwd() } },
   test: {
@@ -14,16 +42,17 @@ export default defineConfig({
     hookTimeout: 600_000,
     expect: { poll: { interval: 20, timeout: 180_000 } },
     projects: [
-      {
-        extends: true,
-        test: {
-          name: "node",
-          environment: "node",
-          // Room for what a simulated run leaves behind: with the usual 16 MB a fifth of the time goes into collecting it.
-          execArgv: ["--max-semi-space-size=64"],
-          include: ["tests/{unit,contract,golden,property,sim,server,architecture}/**/*.test.ts"],
-        },
-      },
+      inNode("architecture", { include: ["tests/architecture/**/*.test.ts"] }),
+      inNode("unit", {
+        include: ["tests/{unit,golden}/**/*.test.ts", "tests/sim/invariants-*.test.ts"],
+        exclude: [...realTime, corpus],
+        env: { FAULTLINE_SEEDS: process.env.FAULTLINE_SEEDS ?? "10" },
+      }),
+      inNode("server", { include: realTime, exclude: [...integration, failover] }),
+      inNode("sim", { include: ["tests/{property,sim}/**/*.test.ts", corpus], exclude: [mocked] }),
+      inNode("mocked", { include: [mocked], isolate: true }),
+      inNode("integration", { include: integration }),
+      inNode("failover", { include: [failover] }),
       {
         extends: true,
         // Found only when a test imports them, they would make Vite reload the page in the middle of a run.

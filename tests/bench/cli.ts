@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { ensureServers, isThere } from "../ensure-servers";
+import { hasProgram } from "../programs";
 import { benchClass } from "./class";
 import { benchEngine } from "./engine";
 import { benchFailover } from "./failover";
@@ -59,10 +59,8 @@ async function main(): Promise<number> {
     return 2;
   }
   const wanted = Object.entries(benches).filter(([name]) => names.length === 0 || names.includes(name));
-  if (wanted.some(([, { program }]) => program !== undefined && !isThere(program)))
-    ensureServers({ say: (line) => process.stderr.write(line) });
   const able = wanted.filter(([name, { program }]) => {
-    if (program === undefined || isThere(program)) return true;
+    if (program === undefined || hasProgram(program)) return true;
     process.stderr.write(`${name} is left out: it needs ${program}, which is not installed.\n`);
     return false;
   });

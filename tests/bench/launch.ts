@@ -1,11 +1,11 @@
 import { type Browser, chromium } from "@playwright/test";
-import { ensureChromium } from "../ensure-browsers";
-
-let executablePath: string | undefined;
+import { findChromium } from "../find-chromium";
 
 /** The browser of every benchmark, with the flags of the end-to-end tests. */
 export function launch(): Promise<Browser> {
-  executablePath ??= ensureChromium({ say: (line) => process.stderr.write(line) });
+  const executablePath = findChromium();
+  if (executablePath === null)
+    throw new Error("This needs Chromium. Install it, or set FAULTLINE_CHROMIUM to its path.");
   return chromium.launch({
     executablePath,
     args: ["--no-sandbox", "--allow-loopback-in-peer-connection", "--disable-background-networking"],

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { type Browser, test as base, chromium, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { headlessShell } from "../find-chromium";
+import { hasProgram } from "../programs";
 import { type LabServer, startLabServer } from "./lab-server";
 import { siteOf } from "./tabs";
 
@@ -34,7 +35,10 @@ export const test = base.extend<{ classroom: Classroom }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the parameter list.
   classroom: async ({}, use, info) => {
     const room = `fl${process.pid}`;
-    info.skip(spawnSync("ip", ["netns", "add", room]).status !== 0, "needs Linux, iproute2 and root");
+    info.skip(
+      !hasProgram("ip") || spawnSync("ip", ["netns", "add", room]).status !== 0,
+      "needs Linux, iproute2 and root",
+    );
     // 198.18.0.0/15 is reserved for tests (RFC 2544).
     const subnet = `198.18.${process.pid % 256}`;
     const folder = mkdtempSync(join(tmpdir(), "faultline-phones-"));

@@ -8,13 +8,14 @@ import { leaderDies } from "../../lib/lesson/bundled/one-or-two";
 import { accidents } from "../../lib/protocol/lab/lesson";
 import { openForRules } from "../../lib/sandbox/for-rules";
 import { judgeStory } from "../../lib/tools/exercise";
+import { hasProgram } from "../programs";
 import { type Firefox, type FirefoxPage, findFirefox, startFirefox } from "./firefox";
 import { command, createLab } from "./lab-server";
 import { test } from "./story";
 
 const program = findFirefox();
 let firefox: Firefox;
-test.skip(program === null, "no Firefox on this machine");
+test.skip(!hasProgram("firefox", program), "no Firefox on this machine");
 test.beforeAll(async () => {
   firefox = await startFirefox(program ?? "");
 });

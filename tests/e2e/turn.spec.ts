@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { expect, test } from "@playwright/test";
-import { isThere } from "../ensure-servers";
 import { freePort } from "../free-port";
+import { hasProgram } from "../programs";
 import { createLab, type LabServer, startLabServer } from "./lab-server";
 import { meshed, openClass, primaryOf, run, until } from "./tabs";
 
@@ -9,7 +9,7 @@ const secret = "north by northwest";
 let turn: ChildProcess;
 let server: LabServer;
 
-test.skip(!isThere("turnserver"), "no turnserver on this machine; Debian has it as coturn");
+test.skip(!hasProgram("turnserver"), "no turnserver on this machine; Debian has it as coturn");
 test.beforeAll(async () => {
   const port = await freePort();
   const asInTheDocs = ["--use-auth-secret", `--static-auth-secret=${secret}`, "--realm=lab"];

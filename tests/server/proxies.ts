@@ -3,13 +3,13 @@ import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { isThere } from "../ensure-servers";
 import { freePort } from "../free-port";
+import { hasProgram } from "../programs";
 import { type At, until } from "./harness";
 
-/** Whether the tests that need a real nginx or Caddy can run; `npm test` installs them where it can. */
-export const hasNginx = isThere("nginx");
-export const hasCaddy = isThere("caddy");
+/** Whether the tests that need a real nginx or Caddy can run. */
+export const hasNginx = hasProgram("nginx");
+export const hasCaddy = hasProgram("caddy");
 
 export type TestProxy = At & { readonly stop: () => Promise<void> };
 

@@ -4,11 +4,11 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { isThere } from "../ensure-servers";
 import { freePort } from "../free-port";
+import { hasProgram } from "../programs";
 
-/** Whether the tests that need a real Redis can run; `npm test` installs it where it can. */
-export const hasRedis = isThere("redis-server");
+/** Whether the tests that need a real Redis can run. */
+export const hasRedis = hasProgram("redis-server");
 /** For the name of a test that is left out: nobody should take it for passed. */
 export const whyNoRedis = hasRedis ? "" : " (skipped: redis-server is not installed)";
 

@@ -6,7 +6,7 @@ import { promiseRows } from "../../lib/tools/promises";
 import { judgeSeed, violableSwarm } from "../../lib/tools/soak";
 import { expectToldLive } from "./judge-live";
 
-/** `npm run test:fast` looks at the first few seeds only, and not for what a kind of cluster does not promise. */
+/** `npm test` looks at the first few seeds only, and not for what a kind of cluster does not promise. */
 const few = process.env.FAULTLINE_SEEDS === undefined ? null : Number(process.env.FAULTLINE_SEEDS);
 
 /** Holds the rows of some modes of the table; each part is a file of its own, so that two cores share them. */
@@ -24,7 +24,7 @@ export function testPromises(...modes: readonly ClusterMode[]): void {
       expect(broken).toEqual([]);
     });
 
-    test.skipIf(few !== null).each(row.violable)("a swarm finds $property broken", (violable: Violable) => {
+    test.each(few === null ? row.violable : [])("a swarm finds $property broken", (violable: Violable) => {
       const swarm = violableSwarm(row, violable);
       const isFound = (seed: number) => {
         const { violations, run } = judgeSeed(swarm, seed, [violable.property]);
