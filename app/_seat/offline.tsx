@@ -54,7 +54,7 @@ export function OfflineTop({
           : "This system needs a connection to accept writes."}{" "}
         {isAsked
           ? "Keep this page open, and reconnect when the projector says so."
-          : "Keep this page open. It reconnects by itself."}
+          : "Keep this page open: it reconnects as soon as it can reach the lab server."}
       </Say>
     </>
   );

@@ -136,6 +136,8 @@ test("the server is killed and started again: seats come back, epochs never go b
   await meshed(tabs);
   const primary = await primaryOf(tabs);
   await putUntilOk(primary, "x", "before");
+  // A tab that reaches its peers only through the server would take itself for offline.
+  await meshed(tabs, "direct");
   const { epoch } = await state(primary);
   await server.kill();
   await expect(primary.page.getByText(/the lab server is unreachable/i).first()).toBeVisible();

@@ -41,7 +41,9 @@ test("without a lesson the wall shows the way in until something breaks, and the
   await expect(wall.locator("footer")).toContainText(new RegExp(`Join \\S+:\\d+ with ${lab.code}`));
   await putUntilOk(leader, "x", 1);
   await leader.page.close({ runBeforeUnload: false });
-  await expect(wall.getByRole("region", { name: "pod-1" })).toContainText("1 saved write is gone.");
+  await expect(wall.getByRole("region", { name: "pod-1" })).toContainText(
+    "1 saved write is gone (provisional).",
+  );
 
   const status = console.getByRole("status");
   await console.getByRole("button", { name: "Heal everything" }).click();

@@ -3,6 +3,7 @@ import { ScreenView } from "@/app/_screen/screen-view";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { LabPicture } from "@/lib/protocol/lab/picture";
 import { cities } from "@/lib/scenario/cities";
+import type { HandStep } from "../../lib/protocol/lab/lesson";
 import { aCity, aLab, aLesson, aPod, aResult, aSide, aSite, fourteen } from "./a-lab";
 import type { PageState } from "./state";
 
@@ -101,6 +102,41 @@ const fiveDecide = {
   view: { ...agreed.view, cluster: { ...cluster, raft: { ...cluster.raft, voters: 5 } } },
 };
 
+const fullClass = cities.slice(0, 40).map(({ id }) => id);
+
+/** A class of forty, of which so many are asked to carry out a step. A third of them have. */
+function asking(verb: HandStep["do"], count: number): LabPicture {
+  const byHand = {
+    do: verb,
+    sites: fullClass.slice(-count),
+    done: fullClass.slice(-count).filter((_, i) => i % 3 === 1),
+  };
+  return aLab({
+    cities: fullClass.map((id) => aCity(id)),
+    lesson: aLesson(3, { byHand }),
+    pods: [
+      aPod(
+        fullClass.map((id) => aSite(id, { role: "primary" })),
+        {},
+        "yjs",
+      ),
+    ],
+  });
+}
+
+const alones = north.map((name) => ({ name, cast: 2, kept: 0 }));
+const manySides = aResult({
+  ...merge,
+  missing: ["lima" as SiteId],
+  merges: {
+    cast: 23,
+    lww: 9,
+    crdt: 23,
+    siblings: [9, ...alones.map(({ cast }) => cast)],
+    bySide: [{ name: "The rest", cast: 9, kept: 9 }, ...alones],
+  },
+});
+
 const labs: Readonly<Record<string, LabPicture>> = {
   "screen-lobby": aLab({
     cities: fourteen.map((id) => aCity(id, { part: "waiting", joinedMs: id === "nairobi" ? 9 : 0 })),
@@ -148,6 +184,19 @@ const labs: Readonly<Record<string, LabPicture>> = {
     lesson: aLesson(1),
     cities: rehearsing.map((id) => aCity(id)),
     pods: [cutOff],
+  }),
+  "screen-hands-on": asking("isolate", 8),
+  "screen-hands-on-twenty": asking("heal", 20),
+  "screen-hands-on-forty": asking("heal", 40),
+  "screen-hands-on-unreachable": aLab({
+    lesson: aLesson(1),
+    pods: [
+      aPod([leader, ...copies.map((site, i) => (i < 2 ? aSite(site.id, { isUnreachable: true }) : site))]),
+    ],
+  }),
+  "screen-hands-on-provisional": aLab({
+    lesson: aLesson(3, { step: "explain" }, [...results.slice(0, 3), { result: manySides }]),
+    pods: [aPod([leader, ...copies])],
   }),
   "screen-calm": aLab({ lesson: aLesson(1), pods: [aPod([leader, ...copies])] }),
   "screen-learners": aLab({ lesson: aLesson(5), pods: [fiveDecide] }),

@@ -146,6 +146,18 @@ export const seatStates: readonly PageState[] = [
     }),
   ),
   now("customer", customerSeat("nairobi", whole, { act: act(), ops: [op(1, aVote, "unknown")] })),
+  now("hands-on-close-tab", siteSeat("mumbai", whole, { act: act({ prompt: "close-tab" }) })),
+  now("hands-on-go-offline", siteSeat("nairobi", whole, { act: act({ prompt: "go-offline" }) })),
+  ...([null, "reconnect"] as const).map((prompt) =>
+    now(
+      `hands-on-${prompt ?? "offline"}`,
+      siteSeat("nairobi", everyWriter, {
+        act: act({ prompt, task: { ...act().task, by: "site" } }),
+        engine: { role: "primary" },
+        offline: { sinceMs: 0, saved: 7 },
+      }),
+    ),
+  ),
   now("learner", siteSeat("nairobi", lab([fiveDecide]), { act: act(), ops: [op(1, aVote, "mumbai")] })),
   now("predict", siteSeat("nairobi", whole, { act: act({ step: "predict", question, answer: 1 }) })),
   now("predict-as-leader", siteSeat("mumbai", whole, { act: act({ step: "predict", question, answer: 1 }) })),
