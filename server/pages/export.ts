@@ -1,4 +1,5 @@
-import { copyFileSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, type Metafile } from "esbuild";
@@ -6,6 +7,7 @@ import { outages } from "../../lib/lesson/outages/all";
 import { firstPicture } from "../../lib/tools/solo/first-picture";
 import { outageStrips } from "../../lib/tools/solo/outage-strips";
 import { common, fontFiles, light, loadedWith, root, settings, styles, writeCode } from "./bundle";
+import { replaceExport } from "./export-folder";
 import { oneFile } from "./one-file";
 import { writeSharedPictures } from "./shared-pictures";
 
@@ -16,9 +18,18 @@ Writes the pages that need no server (/solo, /news, /merge, /replay for files, t
 which they will be found, a link to an outage that somebody shares has its picture everywhere.
 `;
 
-/** Writes everything into a folder that is made anew. */
+/** Builds in a temporary folder first, so that a failed build or a conflict leaves `folder` untouched. */
 export async function exportTo(folder: string, address = ""): Promise<void> {
-  rmSync(folder, { recursive: true, force: true });
+  const staging = mkdtempSync(join(tmpdir(), "faultline-export-"));
+  try {
+    await writeSite(staging, address);
+    replaceExport(staging, folder);
+  } finally {
+    rmSync(staging, { recursive: true });
+  }
+}
+
+async function writeSite(folder: string, address: string): Promise<void> {
   const files = join(folder, "files");
   mkdirSync(files, { recursive: true });
   const code = await writeCode(files, {
@@ -133,7 +144,10 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   if (folder === "--help") process.stdout.write(usage);
   else {
     const to = resolve(process.env.INIT_CWD ?? ".", folder);
-    await exportTo(to, address);
+    await exportTo(to, address).catch((error: Error) => {
+      process.stderr.write(`Export failed: ${error.message}\n`);
+      process.exit(2);
+    });
     process.stdout.write(`The pages are in ${to}. Any web server can hold them.\n`);
   }
 }
