@@ -86,7 +86,7 @@ export function besideInside(): Plugin {
   return besideTheCode((path, names) => {
     if (!path.endsWith(".ts")) return `new URL("about:blank")`;
     const name = `program${names.length}`;
-    names.push(`import ${name} from "program:${path}";`);
+    names.push(`import ${name} from ${JSON.stringify(`program:${path}`)};`);
     return `URL.createObjectURL(new Blob([${name}], { type: "text/javascript" }))`;
   });
 }

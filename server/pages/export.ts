@@ -114,7 +114,7 @@ function write(
   const file = join(folder, name, inFolder);
   // Links of the docs begin at the root of a server; here they lead from one file to another.
   const linked = body.replaceAll(
-    /href="\/([a-z/]*)(?:index\.html)?(#[^"]*)?"/g,
+    /href="\/([a-z0-9/-]*)(?:index\.html)?(#[^"]*)?"/g,
     (_, path: string, place = "") => {
       const to = path.replace(/\/$/, "");
       return `href="${toRoot}${to}${to === "" ? "" : "/"}index.html${place}"`;

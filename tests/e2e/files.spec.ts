@@ -97,6 +97,8 @@ test("a sample class is seen again without a server: what it lost, why, and what
   await expect(headline).toContainText("etcd would have lost none and left");
   await expect(page.getByText("The others are simulated")).toBeVisible();
   await page.goto(`${root}docs/index.html`);
+  await page.getByRole("navigation").getByRole("link", { name: "Hands-on faults" }).click();
+  await expect(page).toHaveURL(`${root}docs/hands-on/index.html`);
   await page.getByRole("link", { name: "Presets" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
   expect(stray).toEqual([]);
