@@ -2,10 +2,19 @@ import { fileURLToPath } from "node:url";
 
 /** @type {import("next").NextConfig} */
 export default {
-  // Pages become plain files, which any server could send: Next is needed to build them, and to work on them.
-  ...(process.env.NODE_ENV === "production" ? { output: "export", distDir: "dist/pages" } : {}),
   reactStrictMode: true,
   poweredByHeader: false,
+  // `npm run dev` would otherwise write instruction files for coding tools into the repository.
+  agentRules: false,
+  // Disables streamed metadata, which could arrive after a seat has set its own title.
+  htmlLimitedBots: /.*/,
+  // The installation may be read-only: no image cache and no route cache on disk.
+  images: { unoptimized: true },
+  experimental: {
+    isrFlushToDisk: false,
+    // By default a build queries the npm registry for advisories and may prompt to upgrade.
+    agentUpgrade: false,
+  },
   // `npm test` checks the types of the whole repository; a user's first start need not wait for it.
   typescript: { ignoreBuildErrors: true },
   turbopack: {

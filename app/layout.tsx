@@ -1,8 +1,9 @@
-import { GeistMono } from "geist/font/mono";
-import { GeistSans } from "geist/font/sans";
 import type { Metadata, Viewport } from "next";
 import type { ReactNode } from "react";
-import { RememberedTheme, themeCookie } from "./_theme/theme";
+import { InlineScript } from "./_server/inline-script";
+import { requestValue } from "./_server/request";
+import { themeCookie, themeScript } from "./_theme/theme";
+import "./fonts.css";
 import "./globals.css";
 
 export const metadata: Metadata = {
@@ -13,13 +14,13 @@ export const metadata: Metadata = {
 
 export const viewport: Viewport = { width: "device-width", initialScale: 1 };
 
-/** The frame of every page. Pages become files when they are built; `server/http/pages.ts` sends them. */
-export default function RootLayout({ children }: { readonly children: ReactNode }) {
+/** Reading the request makes every page render dynamically, which a per-response CSP nonce requires. */
+export default async function RootLayout({ children }: { readonly children: ReactNode }) {
   return (
-    // The theme is put on it before React comes.
-    <html lang="en" suppressHydrationWarning className={`${GeistSans.variable} ${GeistMono.variable}`}>
+    // The theme script sets `data-theme` before hydration.
+    <html lang="en" suppressHydrationWarning data-version={await requestValue("version")}>
       <body className="min-h-dvh font-sans antialiased">
-        <RememberedTheme cookie={themeCookie} />
+        <InlineScript code={themeScript(themeCookie)} />
         {children}
       </body>
     </html>

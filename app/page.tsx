@@ -1,9 +1,8 @@
+import { DesktopMap } from "./_join/desktop-map";
 import { FirstLessons } from "./_join/first-lessons";
-import { FrontMap } from "./_join/front-map";
 import { JoinForm } from "./_join/join-form";
 import { firstCards, lessonCards } from "./_join/lesson-cards";
 import { PhoneWorld } from "./_join/phone-world";
-import { Island } from "./_kit/island";
 import { Wordmark } from "./_kit/wordmark";
 import { ThemeToggle } from "./_theme/theme-toggle";
 
@@ -12,9 +11,7 @@ export default function FrontPage() {
   return (
     <div className="relative flex min-h-dvh flex-col overflow-hidden bg-ice text-[clamp(1rem,1.318vw,1.75rem)]">
       <div className="absolute inset-0 max-md:hidden">
-        <Island name="map">
-          <FrontMap />
-        </Island>
+        <DesktopMap />
       </div>
       <header className="relative z-10 flex items-center justify-between px-10 pt-3 max-md:px-6">
         <Wordmark className="text-base" />
@@ -25,9 +22,7 @@ export default function FrontPage() {
           <a href="/docs" className="rounded-lg px-2.5 py-1.5">
             Docs
           </a>
-          <Island name="theme">
-            <ThemeToggle />
-          </Island>
+          <ThemeToggle />
         </div>
       </header>
       <main className="relative flex flex-1 flex-col justify-between max-md:justify-start">
@@ -43,9 +38,7 @@ export default function FrontPage() {
             Break it.
           </h1>
           <div className="mt-[1.6em] max-md:mt-6">
-            <Island name="join">
-              <JoinForm />
-            </Island>
+            <JoinForm />
           </div>
         </section>
         <PhoneWorld />
@@ -65,9 +58,7 @@ export default function FrontPage() {
               All {lessonCards.length}
             </a>
           </h2>
-          <Island name="lessons" facts={firstCards}>
-            <FirstLessons cards={firstCards} />
-          </Island>
+          <FirstLessons cards={firstCards} />
         </section>
       </main>
     </div>

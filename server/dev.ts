@@ -1,15 +1,5 @@
-import next from "next";
-import type { PageHandler } from "./http/front-door";
-import { packageVersion, root } from "./place";
+import { packageVersion } from "./place";
 import { serve } from "./serve";
 
-/** `npm run dev`: pages straight from their sources, made anew with every change. */
-async function pages(port: number): Promise<PageHandler> {
-  process.env.NEXT_TELEMETRY_DISABLED = "1";
-  const app = next({ dev: true, dir: root, hostname: "localhost", port });
-  await app.prepare();
-  const handle = app.getRequestHandler();
-  return (request, response) => handle(request, response);
-}
-
-await serve({ dev: true, version: packageVersion, pages });
+// `npm run dev`: the same server as in production, with Next compiling pages on demand.
+await serve({ dev: true, version: packageVersion });

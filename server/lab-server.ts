@@ -15,6 +15,7 @@ import { labRoutes } from "./http/api";
 import { createFrontDoor, type PageHandler, WebServer } from "./http/front-door";
 import { createStoreLook, healthRoutes } from "./http/health";
 import { oneFileRoute } from "./http/one-file";
+import { previewImageRoute } from "./http/preview-images";
 import { createRouter } from "./http/router";
 import { visitorOf } from "./http/visitor";
 import { comesBackMs, type Labs, type LabsOptions, openLabs } from "./lab/labs";
@@ -119,6 +120,7 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
       }),
       ...healthRoutes({ version, config, metrics, store, rateLimits, notReady }),
       oneFileRoute,
+      previewImageRoute,
     ]),
   );
   member?.forward(http, { open: labs.open, metrics });

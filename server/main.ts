@@ -1,8 +1,7 @@
 #!/usr/bin/env node
 import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { helpText } from "./config";
-import { commands, packageVersion, root, sourcesMark } from "./place";
+import { commands, packageVersion, sourcesMark } from "./place";
 
 /** The program, from the repository or from the package: serves the lab, or does what its first word says. */
 async function run([verb, ...more]: readonly string[]): Promise<void> {
@@ -34,18 +33,17 @@ async function isReady(): Promise<boolean> {
 }
 
 async function serveBuilt(): Promise<void> {
-  const folder = join(root, "dist", "pages");
-  if (!existsSync(folder)) {
+  if (!existsSync(sourcesMark)) {
     process.stderr.write(
       `The pages have not been built. \`${commands.start}\` builds them and serves the lab.\n`,
     );
     process.exitCode = 1;
     return;
   }
-  const [{ serve }, { builtPages }] = await Promise.all([import("./serve"), import("./http/pages")]);
+  const { serve } = await import("./serve");
   // A build of other sources is another version, whatever the package says.
   const version = `${packageVersion}+${readFileSync(sourcesMark, "utf8").slice(0, 8)}`;
-  await serve({ dev: false, version, pages: async (_, originOf) => builtPages(folder, version, originOf) });
+  await serve({ dev: false, version });
 }
 
 await run(process.argv.slice(2));

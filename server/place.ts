@@ -12,6 +12,9 @@ export const packageVersion = version;
 
 /** Written beside the built pages: the digest of the sources that they were made from. */
 export const sourcesMark = join(root, "dist", "sources");
+export const nextBuild = join(root, ".next");
+/** Page content that the build computes: see `app/_server/page-data.ts`. */
+export const pageDataPath = join(root, "dist", "page-data.json");
 
 /** The package has no sources. */
 const isPackage = !existsSync(join(root, "server"));

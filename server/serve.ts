@@ -1,10 +1,8 @@
-import type { IncomingMessage } from "node:http";
 import pino, { type DestinationStream, type Logger } from "pino";
 import { renderUnicodeCompact } from "uqr";
-import { isEverywhere, lanAddresses, originOf } from "./addresses";
+import { isEverywhere, lanAddresses } from "./addresses";
 import { type Config, readConfig } from "./config";
-import type { PageHandler } from "./http/front-door";
-import { visitorOf } from "./http/visitor";
+import { startPages } from "./http/pages";
 import { type LabServerOptions, startLabServer } from "./lab-server";
 import { explainStartError } from "./start-error";
 import { createSqliteStore } from "./store/sqlite-store";
@@ -14,8 +12,6 @@ type Serving = {
   readonly dev: boolean;
   /** What is served: the package's number and, once it is built, of which sources. */
   readonly version: string;
-  /** Whoever sends the pages; `port` is the server's. */
-  readonly pages: (port: number, originOf: (request: IncomingMessage) => string) => Promise<PageHandler>;
 };
 
 /** Starts the server by the settings in the environment, or says why it cannot. */
@@ -29,8 +25,13 @@ export async function serve(serving: Serving): Promise<void> {
   }
 }
 
-async function start(config: Config, { dev, version, pages }: Serving): Promise<void> {
+async function start(config: Config, { dev, version }: Serving): Promise<void> {
   const log = createLog(config.logLevel);
+  // Loading Next blocks the thread, so it has to finish before seats reconnect and failure detectors start.
+  const pages = await startPages(config, { dev, version });
+  // Next's own listeners would print errors without the redaction in `createLog`.
+  process.removeAllListeners("uncaughtException");
+  process.removeAllListeners("unhandledRejection");
   // Every handler catches its own errors. One that escapes is logged and nothing more: to exit would end a running
   // class.
   process.on("uncaughtException", (err) => log.error({ err }, "an error that no handler ended"));
@@ -49,9 +50,7 @@ async function start(config: Config, { dev, version, pages }: Serving): Promise<
     return null;
   });
   stopOnSignals(() => Promise.all([server.close(), stun?.close()]));
-  const addressOf = ({ headers, socket }: IncomingMessage) =>
-    originOf(config, visitorOf(config, headers, socket.remoteAddress));
-  server.setPages(await pages(server.port, addressOf));
+  server.setPages(pages);
   process.stdout.write(`${bannerText(config, server.port)}\n`);
 }
 

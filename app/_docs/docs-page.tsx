@@ -1,13 +1,10 @@
-import { Island } from "../_kit/island";
 import { Wordmark } from "../_kit/wordmark";
 import { ThemeToggle } from "../_theme/theme-toggle";
-import { withTables } from "./made/tables";
-import { folded, htmlOf, proseLook } from "./markdown";
-import { addressOf, readDocs, type Topic, topicNames, topics } from "./topics";
+import { proseLook } from "./markdown";
+import { addressOf, topicNames, topics } from "./topics";
 
 /** A page of the docs: one column of text, and the way to the others. */
-export function DocsPage({ topic }: { readonly topic: Topic }) {
-  const html = htmlOf(withTables(readDocs(topics[topic].file)));
+export function DocsPage({ html }: { readonly html: string }) {
   return (
     <div className="mx-auto w-full max-w-3xl px-4 pb-20 sm:px-6">
       <header className="flex min-h-16 flex-wrap items-center gap-x-5 gap-y-1 py-3">
@@ -24,15 +21,13 @@ export function DocsPage({ topic }: { readonly topic: Topic }) {
           ))}
         </nav>
         <div className="ml-auto">
-          <Island name="theme">
-            <ThemeToggle />
-          </Island>
+          <ThemeToggle />
         </div>
       </header>
       <main
         className={proseLook}
         // biome-ignore lint/security/noDangerouslySetInnerHtml: made of the repository's own files, when pages are built.
-        dangerouslySetInnerHTML={{ __html: topic === "presets" ? folded(html) : html }}
+        dangerouslySetInnerHTML={{ __html: html }}
       />
     </div>
   );

@@ -1,5 +1,5 @@
 import { geoNaturalEarth1 } from "d3-geo";
-import { Land } from "../_map/land";
+import { landOutline } from "../_map/land";
 
 /** The sheet that is drawn: as wide as a phone, and so high that the land reaches up behind the words. */
 const [width, height] = [390, 300];
@@ -11,6 +11,7 @@ const projection = geoNaturalEarth1()
     [-20, -height],
     [width + 20, height],
   ]);
+const land = landOutline(projection);
 
 /** The crack from the left edge of a phone to its right one; the ground above it belongs to the northern half. */
 const edge =
@@ -18,7 +19,7 @@ const edge =
 
 /**
  * The same torn world where there is no room for cities: the land behind the words, and below them the crack. Drawn
- * when the pages are built, so that no phone loads a map for it.
+ * on the server, so that no phone loads a map for it.
  */
 export function PhoneWorld() {
   const north = `${edge}V${-height}H-30Z`;
@@ -36,7 +37,7 @@ export function PhoneWorld() {
         <path d={north} transform="translate(0 11)" className="fill-ice-cliff" />
         <path d={north} className="fill-ice" />
         <g clipPath="url(#phone-north)" className="fill-ice-land">
-          <Land id="phone-land" projection={projection} />
+          <path d={land} />
         </g>
       </svg>
     </div>

@@ -18,11 +18,13 @@ const land: MultiPolygon = {
     .filter((polygon) => polygon[0]?.some(([, lat = 0]) => lat > -60)),
 };
 
+export const landOutline = (projection: GeoProjection) => geoPath(projection).digits(0)(land) ?? "";
+
 /**
  * Its outline under a projection. It comes in a file of its own: no page waits for the shape of Greenland. A page draws
  * itself many times a second, and projects the world once.
  */
 export function Land({ id, projection }: { readonly id: string; readonly projection: GeoProjection }) {
-  const outline = useMemo(() => geoPath(projection).digits(0)(land) ?? "", [projection]);
+  const outline = useMemo(() => landOutline(projection), [projection]);
   return <path id={id} d={outline} />;
 }

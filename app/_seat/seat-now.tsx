@@ -18,8 +18,8 @@ import { FreeScene, TaskScene } from "./task-scene";
 import { usePreload } from "./use-preload";
 
 /** Nothing can be lost before the first write is saved, and a phone should get there soon. */
-const LostScene = later(async () => (await import("./lost/lost-scene")).LostScene);
-const MissedActScene = later(async () => (await import("./lost/lost-scene")).MissedActScene);
+const LostScene = later(async () => (await import("./preloaded-views")).LostScene);
+const MissedActScene = later(async () => (await import("./preloaded-views")).MissedActScene);
 /** Only a class that writes a merge loads what tries one. */
 const MergeScene = later(async () => (await import("./merge-scene")).MergeScene);
 

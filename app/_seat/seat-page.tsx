@@ -2,6 +2,8 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from "react";
 import { unreachable } from "@/lib/kernel/assert";
 import type { ApiError } from "@/lib/protocol/lab/wire";
+import { installSeatScript } from "@/lib/session/scripting";
+import { createSeat } from "@/lib/session/seat/seat";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { later } from "../_kit/later";
 import { LessonLanguage } from "../_kit/own-words";
@@ -12,18 +14,12 @@ import { RefusedPage } from "../_lab/refused-page";
 import { namesOfClass } from "../_site/names";
 import { DoLink } from "./do-button";
 import { Frame, Headline, Say } from "./frame";
+import { cancelLoadWatchdog } from "./load-watchdog";
 import { SeatNow } from "./seat-now";
 import { usePreload } from "./use-preload";
 
-/**
- * Takes the seat that the page's address asks for; the fragment may name an old one. The engine and all it
- * needs are fetched by then, not before: the page says at once that it is joining.
- */
-const openSeat = openOnce(async (code): Promise<Seat> => {
-  const [{ createSeat }, { installSeatScript }] = await Promise.all([
-    import("@/lib/session/seat/seat"),
-    import("@/lib/session/scripting"),
-  ]);
+/** Takes the seat that the URL asks for. The fragment may name a seat to resume. */
+const openSeat = openOnce((code): Seat => {
   const asked = new URLSearchParams(location.search);
   const site = asked.get("site");
   const pod = asked.get("pod");
@@ -33,16 +29,13 @@ const openSeat = openOnce(async (code): Promise<Seat> => {
   return seat;
 });
 
-/** The server went away while this page was loading. */
-const notLoaded = { code: "UNAVAILABLE", message: "This page could not be loaded completely." } as const;
-
 /** A student's page: joins as soon as it runs in a browser. */
 export function SeatEntry({ code }: { readonly code: string }) {
-  const [seat, setSeat] = useState<Seat | "not-loaded" | null>(null);
+  const [seat, setSeat] = useState<Seat | null>(null);
   useEffect(() => {
-    openSeat(code).then(setSeat, () => setSeat("not-loaded"));
+    cancelLoadWatchdog();
+    setSeat(openSeat(code));
   }, [code]);
-  if (seat === "not-loaded") return <RefusedPage error={notLoaded} code={code} page="lab" />;
   return seat === null ? <Joining code={code} /> : <SeatPage seat={seat} code={code} />;
 }
 
@@ -129,8 +122,8 @@ function OverPage({ why, code }: { readonly why: keyof typeof overCopy; readonly
   );
 }
 
-const Details = later(async () => (await import("./details/details")).Details);
-const CustomerDetails = later(async () => (await import("./details/customer-details")).CustomerDetails);
+const Details = later(async () => (await import("./preloaded-views")).Details);
+const CustomerDetails = later(async () => (await import("./preloaded-views")).CustomerDetails);
 
 /** A seat at work: one thing to do, and everything else one tap away. */
 function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningSeat }) {
@@ -204,7 +197,7 @@ function useDetails(): Details {
     ...{ isOpen, asked },
     open: useCallback((key) => {
       setAsked(key ?? null);
-      history.pushState(null, "", location.href);
+      history.pushState(null, "");
       setOpen(true);
       scrollTo(0, 0);
     }, []),

@@ -5,9 +5,5 @@ export const metadata: Metadata = { title: "Room check" };
 
 /** Says before class whether this room's network will carry the lesson. */
 export default function CheckPage() {
-  return (
-    <div id="page">
-      <RoomCheckPage />
-    </div>
-  );
+  return <RoomCheckPage />;
 }

@@ -5,9 +5,5 @@ export const metadata: Metadata = { title: "A lesson of your own" };
 
 /** Where a teacher changes a lesson, or makes one. */
 export default function OwnLesson() {
-  return (
-    <div id="page">
-      <LessonEntry />
-    </div>
-  );
+  return <LessonEntry />;
 }

@@ -6,10 +6,5 @@ import { Lessons } from "../_join/lessons";
 export const metadata: Metadata = { title: "Lessons" };
 
 export default function LessonsPage() {
-  const facts = { cards: lessonCards, outages: outages.length };
-  return (
-    <div id="page" data-facts={JSON.stringify(facts)}>
-      <Lessons {...facts} />
-    </div>
-  );
+  return <Lessons cards={lessonCards} outages={outages.length} />;
 }

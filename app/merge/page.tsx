@@ -5,9 +5,5 @@ export const metadata: Metadata = { title: "Write your own merge" };
 
 /** Ten merges to be written, each tried on two hundred accidents. */
 export default function Merge() {
-  return (
-    <div id="page">
-      <ExerciseEntry />
-    </div>
-  );
+  return <ExerciseEntry />;
 }

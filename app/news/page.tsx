@@ -1,15 +1,11 @@
 import type { Metadata } from "next";
-import { outageStrips } from "@/lib/tools/solo/outage-strips";
 import { News } from "../_news/news";
+import { pageData } from "../_server/page-data";
 
 export const metadata: Metadata = { title: "They made the news" };
 
 /** Each strip is a run of the lab, played when the page is built. */
-export default function NewsPage() {
-  const strips = outageStrips();
-  return (
-    <div id="page" data-strips={JSON.stringify(strips)}>
-      <News strips={strips} />
-    </div>
-  );
+export default async function NewsPage() {
+  const strips = await pageData("outageStrips");
+  return <News strips={strips} />;
 }

@@ -5,9 +5,5 @@ export const metadata: Metadata = { title: "See a run again" };
 
 /** A recorded run from a file, which stays in this tab. */
 export default function ReplayPage() {
-  return (
-    <div id="page">
-      <ReplayEntry />
-    </div>
-  );
+  return <ReplayEntry />;
 }

@@ -47,10 +47,6 @@ export const labCodeSchema = z.pipe(
     .check(z.regex(new RegExp(`^[${codeAlphabet}]{6}$`), "expected a lab code of six letters and digits")),
   z.transform((code) => code as LabCode),
 );
-/** Placeholder for the lab's code in pages that are built in advance. No real code has an O. */
-export const anyLabCode = "OOOOOO";
-/** Placeholder for the server's own origin in such a page: link previews need the whole URL of their picture. */
-export const anyOrigin = "https://this-lab.invalid";
 export const podIdSchema = z.pipe(
   z.string().check(z.regex(/^pod-[1-9][0-9]{0,2}$/, "expected a pod id such as pod-1")),
   z.transform((id) => id as PodId),

@@ -1,7 +1,9 @@
-/** What could not be loaded, as the server is away, is asked for again after this. */
 const retryMs = 1_000;
 
-/** Loads a part of the page's own code, however long that takes. */
+/**
+ * Retries a dynamic import until it succeeds. Browsers may cache a failed native `import()`, but Next loads chunks
+ * with script elements, so each attempt makes a new request (`tests/e2e/script-loading.spec.ts`).
+ */
 export async function untilLoaded<T>(load: () => Promise<T>): Promise<T> {
   for (;;) {
     try {

@@ -5,8 +5,8 @@ import { ensureBuilt } from "../build";
 import { root } from "../place";
 
 /**
- * Makes what `npm pack` packs: the built pages, and the server as plain JavaScript with everything it uses inside.
- * What stands in `dependencies` stays outside and is installed with the package, for it has a part for each system.
+ * Builds what `npm pack` packs: the Next.js build in `.next`, and the server as plain JavaScript in `dist`.
+ * Packages in `dependencies` are installed with it, not bundled.
  */
 const { dependencies } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
   readonly dependencies: Readonly<Record<string, string>>;

@@ -96,7 +96,7 @@ function isForFrames(url = "/"): boolean {
 /**
  * Sends the strict headers with every answer. Scripts run only from our own files or with this answer's nonce, which
  * is returned. `host` is the checked Host header: named for sockets because older Safari does not count them as
- * `'self'`. In development pages are not ours to write a nonce into, and the bundler needs `eval`.
+ * `'self'`. Next's development tools need `eval` and inline styles.
  */
 function setSecurityHeaders(
   request: IncomingMessage,
@@ -109,7 +109,7 @@ function setSecurityHeaders(
   const policy = [
     "default-src 'none'",
     // WebAssembly is for the sandbox of merge functions. `eval` stays forbidden.
-    `script-src 'self' 'wasm-unsafe-eval' ${options.dev ? "'unsafe-inline' 'unsafe-eval'" : `'nonce-${nonce}'`}`,
+    `script-src 'self' 'wasm-unsafe-eval' 'nonce-${nonce}'${options.dev ? " 'unsafe-eval'" : ""}`,
     // Style attributes cannot carry a nonce; they can load nothing and run nothing.
     `style-src 'self' ${options.dev ? "'unsafe-inline'" : `'nonce-${nonce}'`}`,
     "style-src-attr 'unsafe-inline'",

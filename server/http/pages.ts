@@ -1,70 +1,83 @@
-import { readdirSync, readFileSync } from "node:fs";
-import type { IncomingMessage, ServerResponse } from "node:http";
-import { join } from "node:path";
-import { promisify } from "node:util";
-import { gzip } from "node:zlib";
-import sirv from "sirv";
-import { anyLabCode, anyOrigin } from "../../lib/protocol/ids";
+import { once } from "node:events";
+import { readdirSync } from "node:fs";
+import { createServer, get, type IncomingMessage, type ServerResponse } from "node:http";
+import type { AddressInfo } from "node:net";
+import { join, sep } from "node:path";
+import { pageHeaders } from "../../lib/protocol/page-headers";
+import { originOf } from "../addresses";
+import { apiError } from "../api-error";
+import type { Config } from "../config";
+import { nextBuild, pageDataPath, root } from "../place";
 import type { PageHandler } from "./front-door";
+import { sendError } from "./respond";
+import { createTurns } from "./router";
+import { visitorOf } from "./visitor";
 
-/**
- * Sends the pages that `build.ts` has written as files. Into each page it writes what no file can know: the code of
- * the lab, the server's own address, of which version the page is, and this answer's nonce, without which the policy lets none of the page's own
- * scripts run.
- */
-export function builtPages(
-  folder: string,
-  version: string,
-  originOf = ({ headers }: IncomingMessage) => `http://${headers.host}`,
-): PageHandler {
-  const pages = readPages(folder, version);
-  const files = sirv(folder, { gzip: true, etag: true, extensions: [], setHeaders: keepHashed });
+const staticPrefix = "/_next/static/";
 
-  function pageAt(path: string): string | null {
-    const [, folder = "", typed = ""] = /^(.+\/)(.{1,20})$/.exec(path) ?? [];
-    // A code that was mistyped has its page too, which says so. Nothing else of an address goes into a page.
-    const code = typed.toUpperCase().replaceAll(/[^A-Z0-9]/g, "");
-    return pages.get(path) ?? pages.get(`${folder}${anyLabCode}`)?.replaceAll(anyLabCode, code) ?? null;
-  }
+/** Starts Next.js and returns the handler for every request that is neither the API's nor Socket.IO's. */
+export async function startPages(
+  config: Config,
+  { dev, version }: { readonly dev: boolean; readonly version: string },
+): Promise<PageHandler> {
+  // Next and React read the environment when they are imported.
+  Object.assign(process.env, {
+    NODE_ENV: dev ? "development" : "production",
+    NEXT_TELEMETRY_DISABLED: "1",
+    FAULTLINE_PAGE_DATA: pageDataPath,
+  });
+  const { default: next } = await import("next");
+  const app = next({ dev, dir: root, hostname: "localhost", port: config.port });
+  await app.prepare();
+  const handle = app.getRequestHandler();
+  const visitor = ({ headers, socket }: IncomingMessage) => visitorOf(config, headers, socket.remoteAddress);
 
+  const render: PageHandler = (request, response, nonce) => {
+    Object.assign(request.headers, {
+      // Next takes the nonce for its own scripts from this request header.
+      "content-security-policy": `script-src 'nonce-${nonce}'`,
+      [pageHeaders.nonce]: nonce,
+      [pageHeaders.origin]: originOf(config, visitor(request)),
+      [pageHeaders.version]: version,
+    });
+    return handle(request, response);
+  };
+  if (dev) return render;
+
+  await warmUp(render);
+  const assets = staticAssets();
+  const inTurn = createTurns();
   return async (request, response, nonce) => {
-    const { method, headers, url = "/" } = request;
-    const path = (url.split("?", 1)[0] ?? "/").replace(/(?<=.)\/$/, "");
-    const isRead = method === "GET" || method === "HEAD";
-    const page = isRead ? pageAt(path) : null;
-    const send = (html: string, status: number) => {
-      const text = html
-        .replaceAll(/<(script|style)(?=[ >])/g, `<$1 nonce="${nonce}"`)
-        .replaceAll(anyOrigin, () => encodeURI(originOf(request)));
-      return sendPage(response, text, {
-        status,
-        isPacked: /\bgzip\b/.test(headers["accept-encoding"] ?? ""),
-      });
-    };
-    const notFound = () => send(pages.get("/404") ?? "", 404);
-    if (page !== null) return send(page, 200);
-    if (!isRead || path.endsWith(".html")) return notFound();
-    // sirv lists its files once and does not listen for one that is gone: a build beside a running server.
-    response.once("pipe", (file) => file.once("error", () => response.destroy()));
-    files(request, response, () => void (isScriptOfPage(path) ? sendReload(response) : notFound()));
+    const { method, url = "/" } = request;
+    // There are no Server Actions, so Next never needs to parse a request body.
+    if (method !== "GET" && method !== "HEAD") return sendError(response, apiError("NOT_FOUND"));
+    const [path = "/"] = url.split("?", 1);
+    if (assets.has(path)) return render(request, response, nonce);
+    if (path.startsWith(staticPrefix) && path.endsWith(".js")) return sendReload(response);
+    // One render starts per turn of the event loop, so heartbeats are handled while a whole class joins.
+    const isAccepted = await inTurn(visitor(request).address, () => render(request, response, nonce));
+    if (!isAccepted) sendError(response, apiError("TOO_MANY_REQUESTS"));
   };
 }
 
-/** Every page by its path. */
-function readPages(folder: string, version: string): ReadonlyMap<string, string> {
-  const names = readdirSync(folder, { recursive: true, encoding: "utf8" }).filter((name) =>
-    name.endsWith(".html"),
-  );
-  const pathOf = (name: string) => `/${name.replaceAll("\\", "/").replace(/(^index)?\.html$/, "")}`;
-  const textOf = (name: string) =>
-    readFileSync(join(folder, name), "utf8").replace("<html", `<html data-version="${version}"`);
-  return new Map(names.map((name) => [pathOf(name), textOf(name)]));
+/** The first render of a page loads and compiles its code, which would stall the heartbeats of a running class. */
+async function warmUp(render: PageHandler): Promise<void> {
+  const server = createServer((request, response) => {
+    render(request, response, "warm-up").catch(() => response.destroy());
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const { port } = server.address() as AddressInfo;
+  for (const path of ["/", "/lab/WARMUP"]) {
+    const request = get({ host: "127.0.0.1", port, path, agent: false });
+    const [response] = (await once(request, "response")) as [IncomingMessage];
+    await once(response.resume(), "end");
+  }
+  server.close();
 }
 
-/** Names with a hash never mean anything else; all other files are asked for again. */
-function keepHashed(response: ServerResponse, path: string): void {
-  const forEver = path.startsWith("/_next/static/");
-  response.setHeader("Cache-Control", forEver ? "public, max-age=31536000, immutable" : "no-cache");
+function staticAssets(): ReadonlySet<string> {
+  const names = readdirSync(join(nextBuild, "static"), { recursive: true, encoding: "utf8" });
+  return new Set(names.map((name) => `${staticPrefix}${name.replaceAll(sep, "/")}`));
 }
 
 /**
@@ -73,31 +86,10 @@ function keepHashed(response: ServerResponse, path: string): void {
  */
 const reloadScript = "setTimeout(() => location.reload(), Math.max(0, 10000 - performance.now()))";
 
-function isScriptOfPage(path: string): boolean {
-  return path.startsWith("/_next/static/") && path.endsWith(".js");
-}
-
 function sendReload(response: ServerResponse): void {
   response.writeHead(200, {
     "Content-Type": "text/javascript; charset=utf-8",
     "Cache-Control": "no-store",
   });
   response.end(reloadScript);
-}
-
-const pack = promisify(gzip);
-
-async function sendPage(
-  response: ServerResponse,
-  html: string,
-  { status, isPacked }: { readonly status: number; readonly isPacked: boolean },
-): Promise<void> {
-  const body = isPacked ? await pack(html) : html;
-  response.writeHead(status, {
-    "Content-Type": "text/html; charset=utf-8",
-    "Cache-Control": "no-store",
-    Vary: "Accept-Encoding",
-    ...(isPacked ? { "Content-Encoding": "gzip" } : {}),
-  });
-  response.end(body);
 }

@@ -5,10 +5,9 @@ import tailwind from "@tailwindcss/postcss";
 import { type BuildOptions, build, type Metafile, type Plugin } from "esbuild";
 import postcss from "postcss";
 
-/**
- * Pages bundled without Next: those that need no server, as its own files only work where it serves them, and those of
- * a lab, as its router is a third of what a student's phone would load.
- */
+// Bundles the static export and the single-file page. Next's output needs a base path that is known at build time,
+// whereas these must work below any path and from `file:` URLs.
+
 export const root = fileURLToPath(new URL("../..", import.meta.url));
 
 /** Something that a page loads beside its code: a Worker's program, or data. */
@@ -19,7 +18,7 @@ export const common = {
   ...{ target: "es2022", tsconfig: join(root, "tsconfig.json"), legalComments: "none" },
 } as const satisfies BuildOptions;
 
-export const inProduction = { "process.env.NODE_ENV": '"production"' };
+const inProduction = { "process.env.NODE_ENV": '"production"' };
 export const inOneFile = { ...inProduction, FAULTLINE_WITHOUT_SANDBOX: "true" };
 /** `toRoot`: how a page gets to the folder that holds all of them. */
 export const settings = (toRoot: string) => ({ ...inProduction, FAULTLINE_ROOT: JSON.stringify(toRoot) });
@@ -28,24 +27,12 @@ type Pages = {
   /** Of their files in `app/_files`. */
   readonly names: readonly string[];
   readonly define: Readonly<Record<string, string>>;
-  /** Packages that stand in for others; see `light`. */
-  readonly alias?: Readonly<Record<string, string>> | undefined;
 };
 
-/**
- * React DOM is more than a third of what a phone loads to become a city. Pages whose weight counts are drawn by Preact,
- * which does the same for them in an eighth of the code; Next builds their words with React all the same.
- */
-export const light = {
-  react: "preact/compat",
-  "react/jsx-runtime": "preact/jsx-runtime",
-  "react-dom/client": "preact/compat/client",
-} as const;
-
 /** Writes the code of pages into one folder. They share what they have in common, and so do their Workers. */
-export async function writeCode(folder: string, { names, define, alias = {} }: Pages): Promise<Metafile> {
+export async function writeCode(folder: string, { names, define }: Pages): Promise<Metafile> {
   const output = { format: "esm", splitting: true, outdir: folder, write: true } as const;
-  const options = { ...common, ...output, define, alias };
+  const options = { ...common, ...output, define };
   const found = new Set<string>();
   const entryPoints = names.map((name) => `app/_files/${name}.tsx`);
   const { metafile } = await build({
@@ -119,21 +106,32 @@ function besideTheCode(write: (path: string, imports: string[]) => string): Plug
   };
 }
 
-const fonts = {
-  "geist-sans": "geist/dist/fonts/geist-sans/Geist-Variable.woff2",
-  "geist-mono": "geist/dist/fonts/geist-mono/GeistMono-Variable.woff2",
-} as const;
-export const fontFiles = Object.values(fonts).map((path) => join(root, "node_modules", path));
-
-/** The style of all pages; `address` says where a font is. */
-export async function styles(address: (fontFile: string) => string): Promise<string> {
+/** The application's style sheet, without fonts. */
+export async function styles(): Promise<string> {
   const from = join(root, "app", "globals.css");
   const { css } = await postcss([tailwind({ base: root, optimize: true })]).process(readFileSync(from), {
     from,
   });
-  const faces = Object.keys(fonts).map((name, i) => {
-    const source = `url(${address(fontFiles[i] ?? "")}) format("woff2")`;
-    return `@font-face{font-family:"${name}";src:${source};font-weight:100 900;font-display:swap}:root{--font-${name}:"${name}"}`;
+  return css;
+}
+
+/** Writes `fonts.css` and the font files that it names. */
+export async function writeFonts(outdir: string): Promise<void> {
+  await build({
+    ...common,
+    entryPoints: ["app/fonts.css"],
+    loader: { ".woff2": "file" },
+    outdir,
+    write: true,
   });
-  return `${faces.join("")}${css}`;
+}
+
+/** A font style sheet with its files embedded as data URLs. */
+export async function inlineFonts(styleSheet: string): Promise<string> {
+  const { outputFiles } = await build({
+    ...common,
+    entryPoints: [styleSheet],
+    loader: { ".woff2": "dataurl" },
+  });
+  return outputFiles[0]?.text ?? "";
 }

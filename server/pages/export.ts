@@ -1,4 +1,4 @@
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
@@ -6,7 +6,7 @@ import { build, type Metafile } from "esbuild";
 import { outages } from "../../lib/lesson/outages/all";
 import { firstPicture } from "../../lib/tools/solo/first-picture";
 import { outageStrips } from "../../lib/tools/solo/outage-strips";
-import { common, fontFiles, light, loadedWith, root, settings, styles, writeCode } from "./bundle";
+import { common, loadedWith, root, settings, styles, writeCode, writeFonts } from "./bundle";
 import { replaceExport } from "./export-folder";
 import { oneFile } from "./one-file";
 import { writeSharedPictures } from "./shared-pictures";
@@ -35,11 +35,10 @@ async function writeSite(folder: string, address: string): Promise<void> {
   const code = await writeCode(files, {
     names: ["solo", "replay", "merge", "news"],
     define: settings("../"),
-    alias: light,
   });
   const pageOf = pagesIn(code);
-  for (const font of fontFiles) copyFileSync(font, join(files, basename(font)));
-  writeFileSync(join(files, "style.css"), await styles((font) => `./${basename(font)}`));
+  await writeFonts(files);
+  writeFileSync(join(files, "style.css"), await styles());
   write(folder, "solo", {
     title: "Try it alone",
     body: pageOf("solo", ` data-first='${JSON.stringify(firstPicture()).replaceAll("'", "&#39;")}'`),
@@ -120,7 +119,6 @@ function write(
       return `href="${toRoot}${to}${to === "" ? "" : "/"}index.html${place}"`;
     },
   );
-  const [letters = ""] = fontFiles;
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(
     file,
@@ -130,7 +128,7 @@ function write(
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${title} · Faultline</title>
 ${head}<link rel="icon" href="data:,">
-<link rel="preload" as="font" type="font/woff2" crossorigin href="${toRoot}files/${basename(letters)}">
+<link rel="stylesheet" href="${toRoot}files/fonts.css">
 <link rel="stylesheet" href="${toRoot}files/style.css">
 <body class="min-h-dvh font-sans antialiased">
 ${linked}

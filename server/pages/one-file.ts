@@ -1,6 +1,5 @@
-import { readFileSync } from "node:fs";
 import { build } from "esbuild";
-import { besideInside, common, fontFiles, inOneFile, settings, styles } from "./bundle";
+import { besideInside, common, inlineFonts, inOneFile, settings, styles } from "./bundle";
 
 /**
  * `/solo` as one HTML file that asks nobody for anything. Whoever saves a run writes its link into the empty
@@ -11,9 +10,7 @@ export async function oneFile(): Promise<string> {
     ...{ ...common, entryPoints: ["app/_files/one-file.tsx"], format: "iife" },
     ...{ define: { ...settings(""), ...inOneFile }, plugins: [besideInside()] },
   });
-  const style = await styles((file) =>
-    file === fontFiles[0] ? `data:font/woff2;base64,${readFileSync(file).toString("base64")}` : "data:,",
-  );
+  const style = `${await inlineFonts("@fontsource-variable/geist/index.css")}${await styles()}`;
   // A script ends at the first such tag, also within a text.
   const program = (outputFiles[0]?.text ?? "").replaceAll("</script", "<\\/script");
   return `<!doctype html>

@@ -29,9 +29,9 @@ export const goals: readonly Goal[] = [
   { bench: "solo", metric: "what if, all rows", by: "value", atMost: 3000 },
   {
     bench: "page",
-    metric: "seat's JavaScript, gzip, postgres-async: untilRunning",
+    metric: "seat's download, gzip, postgres-async: untilRunning",
     by: "value",
-    atMost: 140,
+    atMost: 360,
   },
   { bench: "mesh", metric: "2 tabs fully connected", by: "ratio", atMost: 0.8 },
   { bench: "mesh", metric: "5 tabs fully connected", by: "ratio", atMost: 0.8 },

@@ -5,8 +5,9 @@ import { siteOf } from "../e2e/tabs";
 import { launch } from "./launch";
 import { emit } from "./line";
 
-const limit = 140;
-type Script = { readonly bytes: number; readonly preloaded: boolean };
+const limit = 360;
+const counted = ["document", "stylesheet", "font", "script"];
+type Download = { readonly bytes: number; readonly preloaded: boolean };
 type BenchWindow = {
   faultline: {
     state: () => { role: string };
@@ -14,25 +15,25 @@ type BenchWindow = {
   };
 };
 
-/** The scripts of a lone seat: those that the HTML names, all until it has acknowledged a write, and all there are. */
-async function scriptsOf(server: LabServer, browser: Browser, preset: string) {
+/** The downloads of a lone seat: those that the HTML names, all until it has acknowledged a write, and all there are. */
+async function downloadsOf(server: LabServer, browser: Browser, preset: string) {
   const lab = await createLab(server, { preset, sites: 1 });
   const url = `${server.origin}/lab/${lab.code}`;
   const html = await (await fetch(url)).text();
   const page = await browser.newPage();
-  const scripts = new Map<string, Promise<Script>>();
-  const soFar = () => Promise.all(scripts.values());
+  const downloads = new Map<string, Promise<Download>>();
+  const soFar = () => Promise.all(downloads.values());
   page.on("response", (response) => {
-    if (response.request().resourceType() !== "script" || !response.ok()) return;
+    if (!counted.includes(response.request().resourceType()) || !response.ok()) return;
     const path = new URL(response.url()).pathname;
     const weigh = (body: Buffer) => ({
       bytes: gzipSync(body, { level: 9 }).length,
-      preloaded: html.includes(path),
+      preloaded: response.url() === url || html.includes(path),
     });
-    const script = response.body().then(weigh);
+    const download = response.body().then(weigh);
     // One that comes when all is measured goes with its page.
-    script.catch(() => undefined);
-    scripts.set(path, script);
+    download.catch(() => undefined);
+    downloads.set(path, download);
   });
   await page.goto(url, { waitUntil: "load" });
   await siteOf(page);
@@ -50,27 +51,27 @@ async function scriptsOf(server: LabServer, browser: Browser, preset: string) {
   return { first: all.filter(({ preloaded }) => preloaded), untilRunning, untilWritten, all };
 }
 
-function kilobytes(scripts: readonly Script[]): number {
-  return Math.round(scripts.reduce((total, { bytes }) => total + bytes, 0) / 102.4) / 10;
+function kilobytes(downloads: readonly Download[]): number {
+  return Math.round(downloads.reduce((total, { bytes }) => total + bytes, 0) / 102.4) / 10;
 }
 
 const stages = {
-  first: "scripts named by the page's HTML",
+  first: "the HTML and the files it names",
   untilRunning: "and what is fetched until its site runs",
   untilWritten: "and the parts of its cluster's engine: it has acknowledged a write",
   all: "and Details, with the shared page's y-webrtc",
 } as const;
 
-/** JavaScript that a seat needs, gzipped one by one; the baseline is the limit. */
+/** The files that a seat needs, gzipped one by one; the baseline is the limit. */
 export async function benchPage(): Promise<void> {
   const [server, browser] = [await startLabServer(), await launch()];
   try {
     for (const preset of ["postgres-async", "yjs"]) {
-      const scripts = await scriptsOf(server, browser, preset);
+      const downloads = await downloadsOf(server, browser, preset);
       for (const [stage, notes] of Object.entries(stages)) {
-        const value = kilobytes(scripts[stage as keyof typeof stages]);
+        const value = kilobytes(downloads[stage as keyof typeof stages]);
         const ratio = Math.round((value / limit) * 1000) / 1000;
-        const metric = `seat's JavaScript, gzip, ${preset}: ${stage}`;
+        const metric = `seat's download, gzip, ${preset}: ${stage}`;
         emit({ bench: "page", metric, value, unit: "KB", baseline: limit, ratio, n: 1, notes });
       }
     }

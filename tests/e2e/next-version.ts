@@ -9,43 +9,44 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 
 /** The built package as its next version might be. */
 export type NextVersion = { readonly program: string; readonly remove: () => void };
 
 /**
  * Copies the package and changes what its tabs write at the head of every frame, so that a tab of the present version
- * and one of the next do not understand each other. Its scripts have other addresses, as after any change.
+ * and one of the next do not understand each other. The changed scripts have other addresses, as after any change.
  */
 export function makeNextVersion(): NextVersion {
   const folder = mkdtempSync(join(tmpdir(), "faultline-next-"));
-  cpSync("dist", join(folder, "dist"), { recursive: true });
-  cpSync("package.json", join(folder, "package.json"));
+  const isPacked = (path: string) => !/^\.next[\\/](cache|dev)$/.test(path);
+  for (const name of ["dist", ".next", "package.json", "next.config.js"])
+    cpSync(name, join(folder, name), { recursive: true, filter: isPacked });
   symlinkSync(resolve("node_modules"), join(folder, "node_modules"));
-  const mark = join(folder, "dist", "sources");
-  const build = readFileSync(mark, "utf8").slice(0, 12);
-  writeFileSync(mark, "next");
-  const seat = join(folder, "dist", "pages", "lab", "OOOOOO.html");
-  writeFileSync(seat, readFileSync(seat, "utf8").replaceAll(`/static/${build}/`, "/static/next/"));
-  const scripts = join(folder, "dist", "pages", "_next", "static", "next");
-  renameSync(join(scripts, "..", build), scripts);
-  if (!changeFrames(join(scripts, "seat"))) throw new Error("no script of a seat reads frames");
+  writeFileSync(join(folder, "dist", "sources"), "next");
+  changeFrames(join(folder, ".next"));
   return {
     program: join(folder, "dist", "main.js"),
     remove: () => rmSync(folder, { recursive: true, force: true }),
   };
 }
 
-/** Gives frames another version (see `wireVersion` in `lib/net/frame.ts`); false where no script knows of any. */
-function changeFrames(scripts: string): boolean {
-  const paths = readdirSync(scripts).map((name) => join(scripts, name));
-  const wire = paths.filter(
-    (path) => path.endsWith(".js") && readFileSync(path, "utf8").includes('"frame-version"'),
+/** Changes `wireVersion` (`lib/net/frame.ts`) in the browser's scripts and renames them, as a real build would. */
+function changeFrames(build: string): void {
+  const files = readdirSync(build, { recursive: true, encoding: "utf8" })
+    .filter((name) => /\.js(on)?$/.test(name))
+    .map((name) => join(build, name));
+  const read = (path: string) => readFileSync(path, "utf8");
+  const scripts = files.filter(
+    (path) => path.startsWith(join(build, "static")) && read(path).includes('"frame-version"'),
   );
-  for (const path of wire) {
-    writeFileSync(path, readFileSync(path, "utf8").replaceAll(/\b241\b/g, "242"));
-    rmSync(`${path}.gz`, { force: true });
+  if (scripts.length === 0) throw new Error("no script of a seat reads frames");
+  const newName = (script: string) => `next-${basename(script)}`;
+  for (const file of files) {
+    let text = read(file);
+    for (const script of scripts) text = text.replaceAll(basename(script), newName(script));
+    writeFileSync(file, scripts.includes(file) ? text.replaceAll(/\b241\b/g, "242") : text);
   }
-  return wire.length > 0;
+  for (const script of scripts) renameSync(script, join(dirname(script), newName(script)));
 }

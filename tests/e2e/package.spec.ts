@@ -120,6 +120,15 @@ test("every step of the container, and the service after it, works in an empty f
     const server = spawn(command, rest, { env: inside, uid: user, stdio: ["ignore", "pipe", "inherit"] });
     await textUntil(server, "Faultline is running");
     expect(isHealthy()).toBe(true);
+    for (const path of [
+      "/lab/K7M2PQ",
+      "/solo",
+      "/news",
+      "/docs/presets",
+      "/news/pagerduty-2013.png",
+      "/icon.svg",
+    ])
+      expect((await fetch(`http://localhost:${inside.PORT}${path}`)).status, path).toBe(200);
     expect(await stop(server)).toBe(0);
   }
 

@@ -4,6 +4,7 @@ import { makeNextVersion } from "./next-version";
 import { meshed, openClass, openSeat, primaryOf, putUntilOk, siteOf, type Tab, until } from "./tabs";
 
 test("when the server is upgraded under a class, its tabs load themselves anew, keep their seats, data and what was typed, and understand a newcomer", async ({
+  browser,
   context,
 }) => {
   await context.addInitScript(() => Reflect.deleteProperty(window, "RTCPeerConnection"));
@@ -21,7 +22,10 @@ test("when the server is upgraded under a class, its tabs load themselves anew, 
 
   await server.kill();
   await server.start(next.program);
-  const newcomer = await openSeat(context, `${server.origin}/lab/${lab.code}`);
+  // Another device: in the same browser it could resume the seat of a tab that has not reconnected yet.
+  const device = await browser.newContext();
+  await device.addInitScript(() => Reflect.deleteProperty(window, "RTCPeerConnection"));
+  const newcomer = await openSeat(device, `${server.origin}/lab/${lab.code}`);
   await Promise.all(
     old.map(async (tab) => {
       await expect(tab.page.locator("html")).toHaveAttribute("data-version", /\+next$/, { timeout: 40_000 });
@@ -35,6 +39,7 @@ test("when the server is upgraded under a class, its tabs load themselves anew, 
   for (const tab of all) {
     await until(tab, "has both writes", ({ keys }) => keys.x === "before" && keys.y === "after");
   }
+  await device.close();
   await server.close();
   next.remove();
 });

@@ -1,27 +1,7 @@
-import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
-import { basename, join } from "node:path";
-import tailwind from "@tailwindcss/postcss";
+import { basename } from "node:path";
 import { build } from "esbuild";
-import postcss from "postcss";
-
-const geist = "node_modules/geist/dist/fonts";
-const fonts: Readonly<Record<string, string>> = {
-  "/sans.woff2": join(geist, "geist-sans/Geist-Variable.woff2"),
-  "/mono.woff2": join(geist, "geist-mono/GeistMono-Variable.woff2"),
-};
-const faces = ["sans", "mono"]
-  .map(
-    (name) => `@font-face { font-family: "Geist ${name}"; font-weight: 100 900; src: url("/${name}.woff2"); }
-:root { --font-geist-${name}: "Geist ${name}"; }`,
-  )
-  .join("\n");
-
-async function styles(): Promise<string> {
-  const file = "app/globals.css";
-  const { css } = await postcss([tailwind()]).process(await readFile(file, "utf8"), { from: file });
-  return `${css}\n${faces}`;
-}
+import { inlineFonts, styles } from "../../server/pages/bundle";
 
 async function scripts(): Promise<Map<string, Uint8Array>> {
   const { outputFiles } = await build({
@@ -39,13 +19,11 @@ async function scripts(): Promise<Map<string, Uint8Array>> {
 
 /** Serves the gallery: the product's components and styles, bundled for a browser, without a lab behind them. */
 export async function serveGallery(): Promise<{ readonly origin: string; readonly close: () => void }> {
-  const [css, files] = [await styles(), await scripts()];
-  const server = createServer(async (request, response) => {
+  const [css, files] = [`${await inlineFonts("app/fonts.css")}${await styles()}`, await scripts()];
+  const server = createServer((request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? "/", "http://gallery");
-    const font = fonts[pathname];
     const script = files.get(pathname);
-    if (font !== undefined) response.setHeader("content-type", "font/woff2").end(await readFile(font));
-    else if (script !== undefined) response.setHeader("content-type", "text/javascript").end(script);
+    if (script !== undefined) response.setHeader("content-type", "text/javascript").end(script);
     else if (pathname === "/styles.css") response.setHeader("content-type", "text/css").end(css);
     else response.setHeader("content-type", "text/html").end(html(searchParams.get("theme")));
   });

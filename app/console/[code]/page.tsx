@@ -1,10 +1,6 @@
 import type { Metadata } from "next";
-import { anyLabCode } from "@/lib/protocol/ids";
 import { ConsoleEntry } from "../../_console/console-entry";
 import { tidyCode } from "../../_join/join-url";
-
-/** Built once, for no lab; the server writes in the code that is asked for. */
-export const generateStaticParams = () => [{ code: anyLabCode }];
 
 type Params = { readonly params: Promise<{ readonly code: string }> };
 
@@ -15,9 +11,5 @@ export async function generateMetadata({ params }: Params): Promise<Metadata> {
 /** The teacher's console. Its key is in the fragment, which never reaches the server. */
 export default async function Console({ params }: Params) {
   const code = tidyCode((await params).code);
-  return (
-    <div id="page" data-code={code}>
-      <ConsoleEntry code={code} />
-    </div>
-  );
+  return <ConsoleEntry code={code} />;
 }

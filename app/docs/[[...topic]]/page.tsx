@@ -1,19 +1,27 @@
 import type { Metadata } from "next";
+import { notFound } from "next/navigation";
 import { DocsPage } from "../../_docs/docs-page";
+import { OpenLinkedSection } from "../../_docs/open-linked-section";
 import { type Topic, topicNames, topics } from "../../_docs/topics";
+import { pageData } from "../../_server/page-data";
 
 type Props = { readonly params: Promise<{ readonly topic?: readonly string[] }> };
 
-const topicOf = async ({ params }: Props) => ((await params).topic?.[0] ?? "") as Topic;
-
-/** There are no others. */
-export const dynamicParams = false;
-export const generateStaticParams = () => topicNames.map((name) => ({ topic: name === "" ? [] : [name] }));
+async function topicOf({ params }: Props): Promise<Topic> {
+  const path = (await params).topic?.join("/") ?? "";
+  return topicNames.find((name) => name === path) ?? notFound();
+}
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
   return { title: topics[await topicOf(props)].title };
 }
 
 export default async function Page(props: Props) {
-  return <DocsPage topic={await topicOf(props)} />;
+  const docs = await pageData("docs");
+  return (
+    <>
+      <DocsPage html={docs[await topicOf(props)]} />
+      <OpenLinkedSection />
+    </>
+  );
 }

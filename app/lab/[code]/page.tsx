@@ -1,10 +1,8 @@
 import type { Metadata } from "next";
-import { anyLabCode } from "@/lib/protocol/ids";
 import { tidyCode } from "../../_join/join-url";
+import { loadWatchdogScript } from "../../_seat/load-watchdog";
 import { SeatEntry } from "../../_seat/seat-page";
-
-/** Built once, for no lab; the server writes in the code that is asked for. */
-export const generateStaticParams = () => [{ code: anyLabCode }];
+import { InlineScript } from "../../_server/inline-script";
 
 type Params = { readonly params: Promise<{ readonly code: string }> };
 
@@ -16,8 +14,9 @@ export async function generateMetadata({ params }: Params): Promise<Metadata> {
 export default async function LabPage({ params }: Params) {
   const code = tidyCode((await params).code);
   return (
-    <div id="page" data-code={code}>
+    <>
+      <InlineScript code={loadWatchdogScript} />
       <SeatEntry code={code} />
-    </div>
+    </>
   );
 }

@@ -1,13 +1,10 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
-import { outageNamed, outages } from "@/lib/lesson/outages/all";
-import { anyOrigin } from "@/lib/protocol/ids";
+import { outageNamed } from "@/lib/lesson/outages/all";
 import { OutageStory } from "../../_news/outage-story";
+import { requestValue } from "../../_server/request";
 
 type Asked = { readonly params: Promise<{ readonly id: string }> };
-
-export const dynamicParams = false;
-export const generateStaticParams = () => outages.map(({ id }) => ({ id }));
 
 export async function generateMetadata({ params }: Asked): Promise<Metadata> {
   const outage = outageNamed((await params).id);
@@ -16,7 +13,9 @@ export async function generateMetadata({ params }: Asked): Promise<Metadata> {
   const description = outage.facts.map(({ says }) => says).join(" ");
   const picture = { url: `/news/${outage.id}.png`, width: 1200, height: 630, alt: outage.title };
   return {
-    ...{ title, description, metadataBase: new URL(anyOrigin) },
+    title,
+    description,
+    metadataBase: new URL(await requestValue("origin")),
     openGraph: { title, description, type: "article", siteName: "Faultline", images: [picture] },
     twitter: { card: "summary_large_image" },
   };
@@ -26,9 +25,5 @@ export async function generateMetadata({ params }: Asked): Promise<Metadata> {
 export default async function OutagePage({ params }: Asked) {
   const outage = outageNamed((await params).id);
   if (outage === undefined) notFound();
-  return (
-    <div id="page" data-outage={outage.id}>
-      <OutageStory id={outage.id} />
-    </div>
-  );
+  return <OutageStory id={outage.id} />;
 }

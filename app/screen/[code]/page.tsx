@@ -1,11 +1,8 @@
 import type { Metadata } from "next";
-import { anyLabCode } from "@/lib/protocol/ids";
 import { tidyCode } from "../../_join/join-url";
 import { ScreenEntry } from "../../_screen/screen-entry";
-import { RememberedTheme, screenThemeCookie } from "../../_theme/theme";
-
-/** Built once, for no lab; the server writes in the code that is asked for. */
-export const generateStaticParams = () => [{ code: anyLabCode }];
+import { InlineScript } from "../../_server/inline-script";
+import { screenThemeCookie, themeScript } from "../../_theme/theme";
 
 type Params = { readonly params: Promise<{ readonly code: string }> };
 
@@ -18,10 +15,8 @@ export default async function Screen({ params }: Params) {
   const code = tidyCode((await params).code);
   return (
     <>
-      <RememberedTheme cookie={screenThemeCookie} otherwise="projector" />
-      <div id="page" data-code={code}>
-        <ScreenEntry code={code} />
-      </div>
+      <InlineScript code={themeScript(screenThemeCookie, "projector")} />
+      <ScreenEntry code={code} />
     </>
   );
 }

@@ -13,20 +13,9 @@ export function rememberTheme(cookie: string, theme: PageTheme | ScreenTheme): v
   document.cookie = `${cookie}=${theme}; path=/; max-age=31536000; samesite=lax`;
 }
 
-/**
- * Gives the page the theme that this browser remembers, before anything is painted: pages are files, which know no
- * cookies. `otherwise` is for a page that has a theme of its own.
- */
-export function RememberedTheme({
-  cookie,
-  otherwise,
-}: {
-  readonly cookie: string;
-  readonly otherwise?: string;
-}) {
+/** An inline script that applies the remembered theme before the first paint. `otherwise` is the page's default. */
+export function themeScript(cookie: string, otherwise?: ScreenTheme): string {
   const kept = `document.cookie.match(/(?:^|; )${cookie}=([a-z-]+)/)?.[1]`;
   const chosen = otherwise === undefined ? kept : `${kept} ?? "${otherwise}"`;
-  return (
-    <script>{`{ const theme = ${chosen}; if (theme) document.documentElement.dataset.theme = theme; }`}</script>
-  );
+  return `{ const theme = ${chosen}; if (theme) document.documentElement.dataset.theme = theme; }`;
 }

@@ -1,4 +1,0 @@
-import { RoomCheckPage } from "../_check/room-check";
-import { show } from "./show";
-
-show(<RoomCheckPage />);

@@ -1,4 +1,0 @@
-import { SeatEntry } from "../_seat/seat-page";
-import { showLab } from "./show-lab";
-
-showLab(SeatEntry);

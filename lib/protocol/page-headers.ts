@@ -1,0 +1,6 @@
+/** Request headers in which the custom server passes values to server components. It overwrites any that a client sent. */
+export const pageHeaders = {
+  nonce: "x-nonce",
+  origin: "x-faultline-origin",
+  version: "x-faultline-version",
+} as const;

@@ -1,0 +1,127 @@
+import { readdirSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "@playwright/test";
+import { addressOf, topicNames } from "../../app/_docs/topics";
+import { createLab, reportToken } from "./lab-server";
+import { test } from "./story";
+
+test("every page hydrates without errors, policy violations or external requests", async ({
+  context,
+  server,
+}) => {
+  const lab = await createLab(server, { lesson: "hands-on" });
+  const paths = [
+    "/",
+    "/lessons",
+    "/lesson",
+    "/check",
+    "/solo",
+    "/solo?embed",
+    "/merge",
+    "/replay",
+    "/news",
+    "/news/pagerduty-2013",
+    `/lab/${lab.code}`,
+    `/console/${lab.code}#key=${lab.key}`,
+    `/screen/${lab.code}`,
+    `/report/${lab.code}#${reportToken(lab)}`,
+    `/replay/${lab.code}#${lab.replayToken}`,
+    ...topicNames.map(addressOf),
+  ];
+  const problems: string[] = [];
+  for (const path of paths) {
+    const page = await context.newPage();
+    page.on("pageerror", (error) => problems.push(`${path}: ${error.message}`));
+    page.on("console", (message) => {
+      if (message.type() === "error") problems.push(`${path}: ${message.text()}`);
+    });
+    page.on("request", (request) => {
+      if (new URL(request.url()).origin !== server.origin) problems.push(`${path}: ${request.url()}`);
+    });
+    await page.goto(`${server.origin}${path}`);
+    // Next adds this element once the page has hydrated.
+    await expect(page.locator("next-route-announcer"), path).toBeAttached();
+    await expect(page.locator("main[aria-busy=true]"), path).toHaveCount(0);
+    await page.close();
+  }
+  expect(problems).toEqual([]);
+});
+
+test("inline scripts carry the nonce of their own response, whatever the request says", async ({
+  server,
+}) => {
+  const paths = ["/?at=somewhere", "/?at=somewhere", "/screen/K7M2PQ", "/missing"];
+  const headers = { "x-nonce": "other", "content-security-policy": "script-src 'nonce-other'" };
+  const nonces = new Set<string | undefined>();
+  for (const path of paths) {
+    const response = await fetch(`${server.origin}${path}`, { headers });
+    const nonce = /'nonce-(.+?)'/.exec(response.headers.get("content-security-policy") ?? "")?.[1];
+    const tags = (await response.text()).match(/<script(?![^>]* src=)[^>]*>/g) ?? [];
+    expect(tags.length).toBeGreaterThan(0);
+    for (const tag of tags) expect(tag).toContain(`nonce="${nonce}"`);
+    expect(response.headers.get("cache-control")).toContain("no-store");
+    nonces.add(nonce);
+  }
+  expect(nonces.size).toBe(paths.length);
+});
+
+test("a link preview's image has the origin of the request", async ({ server }) => {
+  const origin = `http://127.0.0.1:${server.port}`;
+  const url = `${origin}/news/pagerduty-2013`;
+  expect(await (await fetch(url)).text()).toContain(`property="og:image" content="${url}.png"`);
+  expect((await fetch(`${url}.png`)).headers.get("content-type")).toBe("image/png");
+});
+
+test("a lab's page has its normalised code and the server's version", async ({ server }) => {
+  const { version } = await (await fetch(`${server.origin}/healthz`)).json();
+  const codes = { K7M2PQ: "K7M2PQ", "k7m2pq/": "K7M2PQ", "HELL0'%22%3E": "HELL0" };
+  for (const [typed, code] of Object.entries(codes)) {
+    const html = await (await fetch(`${server.origin}/lab/${typed}`)).text();
+    expect(html).toContain(`<title>Lab ${code} · Faultline</title>`);
+    expect(html).toContain(`data-version="${version}"`);
+  }
+});
+
+test("unknown addresses are answered with 404", async ({ page, server }) => {
+  for (const path of [
+    "/K7M2PQ",
+    "/lab/%2e%2e/%2e%2e/package.json",
+    "/index.html",
+    "/docs/none",
+    "/news/none",
+  ]) {
+    expect((await page.goto(`${server.origin}${path}`))?.status(), path).toBe(404);
+    await expect(page.getByRole("heading", { name: "There is no such page" })).toBeVisible();
+  }
+  for (const path of ["/_next/static/none.css", "/news/none.png", "/_next/image?url=/screen.png&w=64&q=75"])
+    expect((await fetch(`${server.origin}${path}`)).status, path).toBe(404);
+  expect((await fetch(server.origin, { method: "POST" })).status).toBe(404);
+});
+
+test("requests for unknown codes write nothing to the installation", async ({ server }) => {
+  const snapshot = () =>
+    readdirSync(".next", { recursive: true, encoding: "utf8" })
+      // The development server and the type checker may be running at the same time.
+      .filter((name) => !/^(dev|tsconfig)/.test(name))
+      .map((name) => [name, statSync(join(".next", name)).mtimeMs]);
+  const before = snapshot();
+  for (const route of ["lab", "console", "screen", "report", "replay", "news", "docs"])
+    await (await fetch(`${server.origin}/${route}/${Date.now()}`)).text();
+  expect(snapshot()).toEqual(before);
+});
+
+test("a request for a script of an older version is answered with one that reloads the page", async ({
+  server,
+}) => {
+  const script = await fetch(`${server.origin}/_next/static/chunks/of-an-older-version.js`);
+  expect(script.headers.get("content-type")).toMatch("text/javascript");
+  expect(script.headers.get("cache-control")).toBe("no-store");
+  expect(await script.text()).toContain("location.reload()");
+});
+
+test("scripts are compressed and cached indefinitely", async ({ server }) => {
+  const path = /<script src="([^"]+)"/.exec(await (await fetch(server.origin)).text())?.[1];
+  const { headers } = await fetch(`${server.origin}${path}`);
+  expect(headers.get("content-encoding")).toBe("gzip");
+  expect(headers.get("cache-control")).toContain("immutable");
+});
