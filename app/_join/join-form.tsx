@@ -1,17 +1,21 @@
 "use client";
-import { type FormEvent, useState } from "react";
+import { type FormEvent, useEffect, useRef, useState } from "react";
 import { findLab } from "../_lab/api";
 import { codeProblem, tidyCode } from "./join-url";
 
 /** Joining by code. Forgives lower case, spaces, and a whole address pasted instead. */
 export function JoinForm() {
-  const [typed, setTyped] = useState("");
+  // Uncontrolled, so that a code typed before hydration is kept.
+  const input = useRef<HTMLInputElement>(null);
+  // Submitting before hydration would reload the page and lose the code.
+  const [isHydrated, setHydrated] = useState(false);
+  useEffect(() => setHydrated(true), []);
   const [problem, setProblem] = useState<string | null>(null);
   const [busy, setBusy] = useState(false);
 
   async function join(event: FormEvent): Promise<void> {
     event.preventDefault();
-    const code = tidyCode(typed);
+    const code = tidyCode(input.current?.value ?? "");
     const wrong = codeProblem(code);
     setProblem(wrong);
     if (wrong !== null) return;
@@ -28,14 +32,13 @@ export function JoinForm() {
   }
 
   return (
-    <form onSubmit={(event) => void join(event)} noValidate>
+    // Without `autoComplete="off"`, Firefox restores the button's disabled state across reloads.
+    <form autoComplete="off" onSubmit={(event) => void join(event)} noValidate>
       <div className="flex overflow-hidden rounded-3xl border-[2.5px] border-text bg-text focus-within:outline-2 focus-within:outline-offset-2 focus-within:outline-accent max-md:flex-col">
         <input
           aria-label="Code from the screen"
-          value={typed}
-          onChange={(event) => setTyped(event.target.value)}
+          ref={input}
           placeholder="Code from the screen"
-          autoComplete="off"
           autoCapitalize="characters"
           spellCheck={false}
           aria-invalid={problem !== null}
@@ -44,7 +47,7 @@ export function JoinForm() {
         />
         <button
           type="submit"
-          disabled={busy}
+          disabled={busy || !isHydrated}
           className="bg-text px-11 font-strong text-[1.8rem] tracking-[-0.03em] text-canvas max-md:h-21 max-md:text-[2.25rem]"
         >
           {busy ? "Joining…" : "Join"}
