@@ -3,7 +3,7 @@ import type { CoordinatorSnapshot } from "../../lib/coordinator/types";
 import type { ActFigures } from "../../lib/history/act/act-figures";
 import { offlineForMs } from "../../lib/lesson/by-hand";
 import { isAtWork, pictureOf, whyNobodyWrites } from "../../lib/picture/pod-picture";
-import { isDecidedBySites } from "../../lib/protocol/deciders";
+import { isCertified, isDecidedBySites } from "../../lib/protocol/deciders";
 import { siteCondition } from "../../lib/protocol/faults";
 import { type OpId, opIdOf, type PodId, type SessionId, type SiteId } from "../../lib/protocol/ids";
 import type { PodPicture } from "../../lib/protocol/lab/picture";
@@ -192,7 +192,13 @@ export function createPod(options: PodOptions): Pod {
     ...evidence.now(),
   });
   const ability = watchAbility({
-    whyNobodyWrites: () => whyNobodyWrites(sources()),
+    whyNobodyWrites() {
+      const now = sources();
+      const { cluster } = now.coordinator.view;
+      // Offline phones still accept writes here, so even a class that is all offline is not down.
+      const writesOffline = cluster.mode === "active-active" && !isCertified(cluster);
+      return writesOffline && sites.some(reachability.isSilent) ? null : whyNobodyWrites(now);
+    },
     isKnown: () => reports.size > 0,
     record: (body) => trace.record("coordinator", body),
   });

@@ -17,6 +17,8 @@ export type Reachability = {
   readonly disconnected: (site: SiteId, reason: string) => void;
   /** A heartbeat is overdue, so what the site last reported may no longer hold. */
   readonly isOverdue: (site: SiteId) => boolean;
+  /** The site stopped answering without closing its connection, so it may still be running. */
+  readonly isSilent: (site: SiteId) => boolean;
   readonly unreachable: () => readonly SiteId[];
   readonly close: () => void;
 };
@@ -46,7 +48,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
   const lastHeard = new Map<SiteId, { readonly atMs: number; ticks: number }>();
   /** The incarnation that each site last connected with: returning with the same one means that it kept running. */
   const incarnations = new Map(options.seats().map(({ site, incarnation }) => [site, incarnation]));
-  const away = new Set<SiteId>();
+  const away = new Map<SiteId, "closed" | "silent">();
   /** The seats as they were when this server process opened the pod; null once they have been accounted for. */
   let inherited: readonly SeatState[] | null = options.recorded() === null ? options.seats() : null;
   const openedMs = trace.nowMs();
@@ -59,7 +61,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
 
   function lose(site: SiteId, reason: string, silentSinceMs: number | null): void {
     if (away.has(site)) return;
-    away.add(site);
+    away.set(site, silentSinceMs === null ? "closed" : "silent");
     if (silentSinceMs === null) record("crash", { site, reason });
     else record("isolate", { site, reason, sinceMs: silentSinceMs });
   }
@@ -77,6 +79,8 @@ export function createReachability(options: ReachabilityOptions): Reachability {
     const ticks = lastHeard.get(site)?.ticks ?? 0;
     return ticks === 0 ? 0 : ((ticks - 1) * tickMs) / Math.max(minHeartbeatMs, options.heartbeatMs());
   }
+
+  const isOverdue = (site: SiteId) => missedHeartbeats(site) >= overdueHeartbeats;
 
   function tick(): void {
     for (const [site, heard] of lastHeard) {
@@ -96,7 +100,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
     for (const { site, incarnation, isBot } of seats) {
       if (away.has(site)) continue;
       if (recorded.some((absence) => absence.site === site && absence.toMs === null)) {
-        away.add(site);
+        away.set(site, "silent");
         regain(site, incarnation);
       } else if (!isBot && connections.at(site) === null)
         lose(site, "not back after a server restart", openedMs);
@@ -111,8 +115,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
     connected(site) {
       const heard = lastHeard.get(site);
       // The tab gave up its old connection before the server had noticed anything.
-      if (heard !== undefined && missedHeartbeats(site) >= overdueHeartbeats)
-        lose(site, "no heartbeat", heard.atMs);
+      if (heard !== undefined && isOverdue(site)) lose(site, "no heartbeat", heard.atMs);
       lastHeard.delete(site);
       regain(site);
     },
@@ -120,7 +123,8 @@ export function createReachability(options: ReachabilityOptions): Reachability {
       lose(site, reason, reason === "ping timeout" ? (lastHeard.get(site)?.atMs ?? trace.nowMs()) : null);
       lastHeard.delete(site);
     },
-    isOverdue: (site) => missedHeartbeats(site) >= overdueHeartbeats,
+    isOverdue,
+    isSilent: (site) => isOverdue(site) || away.get(site) === "silent",
     unreachable: () =>
       away.size === 0 ? [] : options.seats().flatMap(({ site }) => (away.has(site) ? [site] : [])),
     close: () => clearInterval(timer),

@@ -176,14 +176,21 @@ test("without a lesson, writes made offline are counted although the page was re
   // The browser would take minutes to give up on its open connection.
   await offline.page().route("**", (route) => route.abort("internetdisconnected"));
   await expect(offline.page().reload()).rejects.toThrow();
-  await vote(online, 2);
-  offline.goOnline();
+  await vote(online, 1);
+  online.goOffline();
+  await expect(headline(projector)).toHaveText(/are unreachable\.$/);
+  await vote(online, 1);
+  for (const phone of [online, offline]) phone.goOnline();
   expect(await offline.scan(lab.code)).toBe(city);
   await expect(headline(offline.page())).toHaveText("19 were saved, and then they were lost.");
   await expect(offline.page().getByText("last write wins counts 2, a CRDT counts 21")).toBeVisible();
   await expect
     .poll(() => readLab(server, lab, "/report"))
-    .toMatchObject({ missing: [], metrics: { lostWrites: 19 }, ledger: { ackedWrites: 21, unaccounted: 0 } });
+    .toMatchObject({
+      missing: [],
+      metrics: { lostWrites: 19, downMs: 0 },
+      ledger: { ackedWrites: 21, unaccounted: 0 },
+    });
 
   const trace = await fetch(`${server.origin}/api/labs/${lab.code}/trace`, {
     headers: { authorization: `Bearer ${lab.key}` },
