@@ -1,12 +1,12 @@
-/** Counters and gauges of one server process, printed as Prometheus text (format 0.0.4). */
+import { Counter, Gauge, Registry } from "prom-client";
+
+/** The Prometheus metrics of one server. */
 export type Metrics = {
-  /** Adds to a counter; `labels` tell its series apart and must come from a fixed set of words. */
+  /** Label values must come from a fixed set: each combination is a series. */
   readonly count: (name: CounterName, labels?: Readonly<Record<string, string>>, by?: number) => void;
-  /** A number read at each scrape. */
+  /** Registers a value that is read at each scrape. */
   readonly gauge: (name: GaugeName, read: () => number | Promise<number>) => void;
-  readonly text: () => Promise<string>;
-  /** The counted total of a series, for tests and for the log. */
-  readonly total: (name: CounterName, labels?: Readonly<Record<string, string>>) => number;
+  readonly registry: Registry;
 };
 
 const counters = {
@@ -22,6 +22,13 @@ const counters = {
 } as const;
 type CounterName = keyof typeof counters;
 
+const labelNames: Partial<Record<CounterName, readonly string[]>> = {
+  faultline_messages_dropped_total: ["plane", "error"],
+  faultline_requests_total: ["status"],
+  faultline_forwarded_total: ["kind"],
+  faultline_errors_total: ["place"],
+};
+
 const gauges = {
   faultline_labs: "Labs that exist.",
   faultline_seats_connected: "Seats with a tab connected.",
@@ -30,43 +37,46 @@ const gauges = {
     "Longest time since the last scrape for which the server answered nobody.",
   faultline_store_bytes: "Size of the labs' database.",
   faultline_store_free_bytes: "Free space on its disk.",
-  process_cpu_seconds_total: "Processor time used, in seconds.",
   process_resident_memory_bytes: "Memory in use, in bytes.",
 } as const;
 type GaugeName = keyof typeof gauges;
 
-/** Creates an empty registry. */
 export function createMetrics(): Metrics {
-  const totals = new Map<CounterName, Map<string, number>>();
-  const readers = new Map<GaugeName, () => number | Promise<number>>();
+  const registry = new Registry();
+  const registers = [registry];
+  const byName = new Map<CounterName, Counter>();
+  for (const name of Object.keys(counters) as CounterName[])
+    byName.set(
+      name,
+      new Counter({ name, help: counters[name], labelNames: labelNames[name] ?? [], registers }),
+    );
+  new Counter({
+    name: "process_cpu_seconds_total",
+    help: "Processor time used, in seconds.",
+    registers,
+    collect() {
+      const { user, system } = process.cpuUsage();
+      this.reset();
+      this.inc((user + system) / 1e6);
+    },
+  });
   return {
-    count(name, labels, by = 1) {
-      const series = totals.get(name) ?? new Map<string, number>();
-      const key = labels === undefined ? "" : seriesOf(labels);
-      series.set(key, (series.get(key) ?? 0) + by);
-      totals.set(name, series);
-    },
-    gauge: (name, read) => void readers.set(name, read),
-    async text() {
-      const counted = (Object.keys(counters) as CounterName[]).flatMap((name) => [
-        `# HELP ${name} ${counters[name]}`,
-        `# TYPE ${name} counter`,
-        ...[...(totals.get(name) ?? new Map([["", 0]]))].map(([key, total]) => `${name}${key} ${total}`),
-      ]);
-      const read = [...readers].map(async ([name, value]) => {
-        // A gauge that fails is printed as NaN, and the others are printed all the same.
-        const number = await Promise.resolve()
-          .then(value)
-          .catch(() => Number.NaN);
-        return `# HELP ${name} ${gauges[name]}\n# TYPE ${name} gauge\n${name} ${number}`;
+    registry,
+    count: (name, labels = {}, by = 1) => byName.get(name)?.inc(labels, by),
+    gauge(name, read) {
+      new Gauge({
+        name,
+        help: gauges[name],
+        registers,
+        async collect() {
+          // One failing gauge must not fail the scrape.
+          this.set(
+            await Promise.resolve()
+              .then(read)
+              .catch(() => Number.NaN),
+          );
+        },
       });
-      return `${[...counted, ...(await Promise.all(read))].join("\n")}\n`;
     },
-    total: (name, labels = {}) => totals.get(name)?.get(seriesOf(labels)) ?? 0,
   };
-}
-
-function seriesOf(labels: Readonly<Record<string, string>>): string {
-  const pairs = Object.entries(labels).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
-  return pairs.length === 0 ? "" : `{${pairs.join(",")}}`;
 }

@@ -1,3 +1,13 @@
+import {
+  createDecoder,
+  type Decoder,
+  hasContent,
+  readVarString,
+  readVarUint,
+  readVarUint8Array,
+} from "lib0/decoding";
+import { encode, writeVarUint, writeVarUint8Array } from "lib0/encoding";
+import { writeSyncStep1 } from "y-protocols/sync";
 import * as Y from "yjs";
 import type { AwarenessState } from "./page-awareness";
 
@@ -24,13 +34,13 @@ const clientsMax = 64;
 
 /** Reads one message of y-webrtc 10.3.0; null when it is not well formed. Updates are not looked into. */
 export function parsePageMessage(bytes: Uint8Array): PageMessage | null {
-  const read = createReader(bytes);
+  const decoder = createDecoder(bytes);
   try {
-    switch (read.uint()) {
+    switch (readVarUint(decoder)) {
       case sync:
-        return parseSync(read);
+        return parseSync(decoder);
       case awareness:
-        return parseAwareness(createReader(read.bytes()));
+        return parseAwareness(createDecoder(readVarUint8Array(decoder)));
       default:
         return null;
     }
@@ -40,75 +50,40 @@ export function parsePageMessage(bytes: Uint8Array): PageMessage | null {
   }
 }
 
-function parseSync(read: Reader): PageMessage | null {
-  const step = read.uint();
-  const content = read.bytes();
-  if (step > 2 || !read.isAtEnd()) return null;
+function parseSync(decoder: Decoder): PageMessage | null {
+  const step = readVarUint(decoder);
+  const content = readVarUint8Array(decoder);
+  if (step > 2 || hasContent(decoder)) return null;
   if (step === 0) Y.decodeStateVector(content);
   return { kind: (["sync-step-1", "sync-step-2", "update"] as const)[step] ?? "update" };
 }
 
-function parseAwareness(read: Reader): PageMessage | null {
-  const count = read.uint();
+function parseAwareness(decoder: Decoder): PageMessage | null {
+  const count = readVarUint(decoder);
   if (count > clientsMax) return null;
   const clients: { id: number; state: AwarenessState | null }[] = [];
   for (let i = 0; i < count; i += 1) {
-    const id = read.uint();
-    read.uint();
-    const state: AwarenessState | null = JSON.parse(new TextDecoder().decode(read.bytes()));
+    const id = readVarUint(decoder);
+    readVarUint(decoder);
+    const state: AwarenessState | null = JSON.parse(readVarString(decoder));
     if (typeof state !== "object") return null;
     clients.push({ id, state });
   }
-  return read.isAtEnd() ? { kind: "awareness", clients } : null;
+  return hasContent(decoder) ? null : { kind: "awareness", clients };
 }
 
 /** "This is what I have", to be answered by what is missing here. */
 export function syncStep1(doc: Y.Doc): Uint8Array {
-  const vector = Y.encodeStateVector(doc);
-  return Uint8Array.from([sync, 0, ...uintBytes(vector.length), ...vector]);
+  return encode((encoder) => {
+    writeVarUint(encoder, sync);
+    writeSyncStep1(encoder, doc);
+  });
 }
 
 /** An awareness message around an encoded awareness update. */
 export function awarenessMessage(update: Uint8Array): Uint8Array {
-  return Uint8Array.from([awareness, ...uintBytes(update.length), ...update]);
-}
-
-type Reader = {
-  readonly uint: () => number;
-  readonly bytes: () => Uint8Array;
-  readonly isAtEnd: () => boolean;
-};
-
-/** Reads lib0's encoding: seven bits a byte, lowest first; byte strings after their length. Throws at the end. */
-function createReader(bytes: Uint8Array): Reader {
-  let at = 0;
-  function uint(): number {
-    let value = 0;
-    for (let scale = 1; scale <= 2 ** 49; scale *= 128) {
-      const byte = bytes[at];
-      if (byte === undefined) throw new RangeError("too few bytes");
-      at += 1;
-      value += (byte & 127) * scale;
-      if (byte < 128) return value;
-    }
-    throw new RangeError("a number out of bounds");
-  }
-  return {
-    uint,
-    bytes() {
-      const length = uint();
-      if (length > bytes.length - at) throw new RangeError("too few bytes");
-      at += length;
-      return bytes.subarray(at - length, at);
-    },
-    isAtEnd: () => at === bytes.length,
-  };
-}
-
-function uintBytes(value: number): number[] {
-  const bytes: number[] = [];
-  let rest = value;
-  for (; rest > 127; rest = Math.floor(rest / 128)) bytes.push((rest % 128) + 128);
-  bytes.push(rest);
-  return bytes;
+  return encode((encoder) => {
+    writeVarUint(encoder, awareness);
+    writeVarUint8Array(encoder, update);
+  });
 }

@@ -1,6 +1,6 @@
 import type { Server as HttpServer } from "node:http";
 import { Server } from "socket.io";
-import { Decoder, type Packet } from "socket.io-parser";
+import { Decoder } from "socket.io-parser";
 import { nestsDeeper } from "../../lib/kernel/json";
 import { RelayDecoder, RelayEncoder } from "../../lib/net/relay-parser";
 import { roomCheckPlane } from "../../lib/protocol/lab/room-check";
@@ -68,7 +68,7 @@ function limitedParser(isOpen: () => boolean, onDropped: (error: Refusal) => voi
       else super.add(piece);
     }
   }
-  return { Encoder: TextEncoder, Decoder: LimitedDecoder };
+  return { Encoder: RelayEncoder, Decoder: LimitedDecoder };
 }
 
 function textRefusal(text: string): Refusal | null {
@@ -79,15 +79,4 @@ function textRefusal(text: string): Refusal | null {
 
 function bytesRefusal(bytes: Uint8Array): Refusal | null {
   return bytes.byteLength > limits.frameBytesMax ? "OVERSIZE" : null;
-}
-
-/**
- * Only the relay carries binary data. Elsewhere it would take longer to search a picture for some than to encode it.
- */
-class TextEncoder extends RelayEncoder {
-  override encode(packet: Packet): unknown[] {
-    const { type, nsp, id, data } = packet;
-    if (nsp === planes.relay) return super.encode(packet);
-    return [`${type}${nsp === "/" ? "" : `${nsp},`}${id ?? ""}${data == null ? "" : JSON.stringify(data)}`];
-  }
 }

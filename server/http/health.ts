@@ -51,8 +51,8 @@ export function healthRoutes(options: {
         const { response } = exchange;
         const refusal = await refusalWithout(options.config.metricsKey, exchange, options.rateLimits);
         if (refusal !== null) return sendError(response, refusal);
-        const text = await metrics.text();
-        response.writeHead(200, { "Content-Type": "text/plain; version=0.0.4; charset=utf-8" });
+        const text = await metrics.registry.metrics();
+        response.writeHead(200, { "Content-Type": metrics.registry.contentType });
         response.end(text);
       },
     },
@@ -70,10 +70,6 @@ function measureProcess(metrics: Metrics): void {
     return Math.max(0, longestMs) / 1000;
   });
   metrics.gauge("faultline_uptime_seconds", () => uptimeMs() / 1000);
-  metrics.gauge("process_cpu_seconds_total", () => {
-    const { user, system } = process.cpuUsage();
-    return (user + system) / 1e6;
-  });
   metrics.gauge("process_resident_memory_bytes", () => process.memoryUsage.rss());
 }
 

@@ -61,7 +61,7 @@ const rules: Readonly<Record<string, { folders: readonly string[]; packages: rea
   },
   "lib/net": {
     folders: ["kernel", "protocol"],
-    packages: ["socket.io-client", "socket.io-parser", "yjs", "y-webrtc", "y-protocols"],
+    packages: ["socket.io-client", "socket.io-parser", "yjs", "y-webrtc", "y-protocols", "lib0"],
   },
   "lib/runtime": { folders: [...pure, "net/link", "net/timing"], packages: [] },
   "lib/site": { folders: [...pure, "net", "runtime"], packages: [] },

@@ -6,6 +6,7 @@ import {
   type Created,
   claimSeat,
   command,
+  counted,
   createLab,
   openConsole,
   startServer,
@@ -31,8 +32,8 @@ afterAll(async () => {
   expect(server.errors).toEqual([]);
 });
 
-function dropped(plane: string, error: string): number {
-  return server.metrics.total("faultline_messages_dropped_total", { plane, error });
+function dropped(plane: string, error: string): Promise<number> {
+  return counted(server, "faultline_messages_dropped_total", { plane, error });
 }
 
 function sendFrame(from: FakeSeat, to: FakeSeat, bytes = 100): void {
@@ -77,9 +78,9 @@ test("the relay carries frames between the two, not across a cut, and again afte
   await until("it arrives", () => b.heard.frames.length === 1);
   expect(b.heard.frames[0]).toEqual({ from: "mumbai", bytes: 100 });
   await command(server, lab, { do: "cut", from: "mumbai", to: "frankfurt", oneWay: true });
-  const before = dropped("relay", "RELAY_CUT");
+  const before = await dropped("relay", "RELAY_CUT");
   sendFrame(a, b);
-  await until("the server drops it", () => dropped("relay", "RELAY_CUT") === before + 1);
+  await until("the server drops it", async () => (await dropped("relay", "RELAY_CUT")) === before + 1);
   sendFrame(b, a);
   await until("the other direction is open", () => a.heard.frames.length === 1);
   await command(server, lab, { do: "heal" });
@@ -94,7 +95,7 @@ test("a pulled cable refuses the signals that would mend it; a cut one does not"
   expect(b.heard.signals[0]).toMatchObject({ from: "mumbai", fromIncarnation: a.claim.incarnation });
   await command(server, lab, { do: "pull", from: "frankfurt", to: "mumbai" });
   offer(a, b);
-  await until("refused", () => dropped("control", "LINK_PULLED") === 1);
+  await until("refused", async () => (await dropped("control", "LINK_PULLED")) === 1);
   await command(server, lab, { do: "heal" });
   offer(a, b);
   await until("allowed again", () => b.heard.signals.length === 2);
@@ -192,6 +193,6 @@ test("frames that travel together count one by one against a seat's pace", async
   const [from, to] = [await join(server, code), await join(server, code)];
   const frame = { site: to.claim.site, incarnation: to.claim.incarnation, bytes: new Uint8Array(1) };
   for (let n = 0; n < 5; n += 1) from.relay.emit("frames", new Array(3000).fill(frame));
-  await until("five messages are too many", () => dropped("relay", "RATE") > 0);
+  await until("five messages are too many", async () => (await dropped("relay", "RATE")) > 0);
   for (const seat of [from, to]) seat.close();
 });

@@ -6,6 +6,7 @@ import {
   claimSeat,
   command,
   connect,
+  counted,
   createLab,
   openConsole,
   startServer,
@@ -106,11 +107,11 @@ test("one student's batch makes no failover and loses no write: it is shown as a
 
 test("a number as high as numbers go silences nobody: whoever holds the site next is heard", async () => {
   const dropped = () =>
-    server.metrics.total("faultline_messages_dropped_total", { plane: "control", error: "TRACE_NUMBER" });
+    counted(server, "faultline_messages_dropped_total", { plane: "control", error: "TRACE_NUMBER" });
   const before = await tell(forger, []);
   const note = (e: number) => ({ ...stamp("frankfurt", e), kind: "note", text: "here" });
   forger.control.emit("trace", "pod-1", [note(Number.MAX_SAFE_INTEGER)], () => {});
-  await until("it is refused by name", () => dropped() > 0);
+  await until("it is refused by name", async () => (await dropped()) > 0);
   forger.close();
   await command(server, lab, { do: "kick", site: "frankfurt" });
   const next = await claimSeat(server, lab.code, { site: "frankfurt" });

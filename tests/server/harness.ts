@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import { io, type Socket } from "socket.io-client";
 import { createFollower } from "../../lib/kernel/changes";
 import { relayParser } from "../../lib/net/relay-parser";
@@ -104,6 +105,18 @@ export async function connect(
     });
   });
   return socket;
+}
+
+/** The value of one series of a counter. */
+export async function counted(
+  { metrics }: LabServer,
+  name: string,
+  labels: Readonly<Record<string, string>>,
+): Promise<number> {
+  const metric = metrics.registry.getSingleMetric(name);
+  if (metric === undefined) throw new Error(`no such metric: ${name}`);
+  const { values } = await metric.get();
+  return values.find((series) => isDeepStrictEqual(series.labels, labels))?.value ?? 0;
 }
 
 type Eventually<T> = T | null | undefined | false;

@@ -6,6 +6,7 @@ import { authOf, type FakeSeat, join } from "./fake-seat";
 import {
   type Created,
   connect,
+  counted,
   createLab,
   openConsole,
   post,
@@ -33,10 +34,10 @@ afterAll(async () => {
 
 /** Does something bad and waits until exactly this counter has named it. */
 async function isDropped(plane: string, error: string, act: () => void): Promise<void> {
-  const total = () => server.metrics.total("faultline_messages_dropped_total", { plane, error });
-  const before = total();
+  const total = () => counted(server, "faultline_messages_dropped_total", { plane, error });
+  const before = await total();
   act();
-  await until(`${plane} ${error}`, () => total() > before);
+  await until(`${plane} ${error}`, async () => (await total()) > before);
 }
 
 const note = (site: string, e: number, atMs = 1) => ({
@@ -168,10 +169,11 @@ test("a flood is slowed by name, and the next second the seat is heard again", a
   await isDropped("control", "RATE", () => {
     for (let n = 0; n < 1000; n += 1) student.control.emit("clock", () => {});
   });
-  await until("heard again", () => {
+  await until("heard again", async () => {
     student.control.emit("signal", null);
     return (
-      server.metrics.total("faultline_messages_dropped_total", { plane: "control", error: "MALFORMED" }) > 3
+      (await counted(server, "faultline_messages_dropped_total", { plane: "control", error: "MALFORMED" })) >
+      3
     );
   });
   expect(victim.coordination.connected).toBe(true);

@@ -5,6 +5,7 @@ import { join } from "./fake-seat";
 import {
   type Created,
   command,
+  counted,
   createLab,
   openConsole,
   post,
@@ -54,8 +55,8 @@ describe.skipIf(!hasRedis)(`two servers${whyNoRedis}`, () => {
         ),
       ),
     );
-    expect(other.metrics.total("faultline_forwarded_total", { kind: "socket" })).toBeGreaterThan(0);
-    expect(one.metrics.total("faultline_forwarded_total", { kind: "socket" })).toBe(0);
+    expect(await counted(other, "faultline_forwarded_total", { kind: "socket" })).toBeGreaterThan(0);
+    expect(await counted(one, "faultline_forwarded_total", { kind: "socket" })).toBe(0);
     teacher.socket.close();
     for (const seat of seats) seat.close();
   });

@@ -7,7 +7,7 @@ import { type DeviceFound, devicesMax, type Room, roomCheckPlane } from "../../l
 import { socketPath } from "../../lib/protocol/lab/wire";
 import { networkOf, serveRoomCheck } from "../../server/gateway/room-check";
 import { createMetrics } from "../../server/metrics";
-import { startServer, type TestServer, until } from "./harness";
+import { counted, startServer, type TestServer, until } from "./harness";
 
 let server: TestServer;
 beforeAll(async () => {
@@ -53,7 +53,7 @@ test("devices of one network meet, signal and knock through the lab, and hear wh
   laptop.socket.emit("found", found);
   await until("the phone knows", () => phone.room()?.devices.some((device) => device.found?.clockMs === 3));
   expect(
-    server.metrics.total("faultline_messages_dropped_total", { plane: "check", error: "MALFORMED" }),
+    await counted(server, "faultline_messages_dropped_total", { plane: "check", error: "MALFORMED" }),
   ).toBe(1);
   phone.socket.close();
   await until("the phone is gone", () => laptop.room()?.devices.length === 1);
