@@ -180,11 +180,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
     async operate(order) {
       if (order.do === "restart") await process.start(order.incarnation);
       else {
-        if (order.graceful === true) {
-          process.running()?.runtime.leave();
-          // The server drops a release that arrives together with the disconnect, so a round trip separates them.
-          await storedEvents();
-        }
+        if (order.graceful === true) process.running()?.runtime.leave();
         await process.crash(order.disk);
       }
     },

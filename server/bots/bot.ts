@@ -116,8 +116,7 @@ export function createBot(options: BotOptions): Bot {
     cancelVote();
     host?.leave();
     host = null;
-    manager.reconnection(false);
-    manager.engine?.close();
+    for (const socket of Object.values(planesOpen)) socket.disconnect();
   }
 
   control.connect();

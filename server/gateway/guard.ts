@@ -101,7 +101,7 @@ const patienceBursts = 10;
  * socket, and compiled where it checks what every tab sends every second.
  */
 export function guardSocket(
-  socket: Pick<Socket, "use" | "on">,
+  socket: Pick<Socket, "connected" | "on" | "onAny">,
   options: {
     readonly plane: Plane | "check";
     readonly perSec: number;
@@ -116,7 +116,7 @@ export function guardSocket(
   const now = () => performance.now();
   const bucket = createTokenBucket({ perSec, burst, now });
   const patience = createTokenBucket({ perSec: 2 * perSec, burst: patienceBursts * burst, now });
-  const known = new Set<string>();
+  const handlers = new Map<unknown, (args: readonly unknown[]) => void>();
   const drop: Drop = (error) => {
     metrics.count("faultline_messages_dropped_total", { plane, error });
     if (!patience.take()) options.onFlood();
@@ -128,9 +128,13 @@ export function guardSocket(
     return isInPace;
   }
 
-  socket.use(([event], next) => {
-    if (!known.has(String(event))) drop("UNKNOWN_EVENT");
-    else if (admits()) next();
+  // `onAny` listeners run in packet order. `on` listeners run a tick later and are skipped if the disconnect packet
+  // came in the same read, which would lose a closing primary's lease release.
+  socket.onAny((event: unknown, ...args: unknown[]) => {
+    if (!socket.connected) return;
+    const handler = handlers.get(event);
+    if (handler === undefined) drop("UNKNOWN_EVENT");
+    else if (admits()) handler(args);
   });
 
   /** Synchronous or not, what fails in here ends with this one message. */
@@ -147,8 +151,7 @@ export function guardSocket(
     drop,
     admits,
     on(event, schema, handle) {
-      known.add(event);
-      socket.on(event, (...args: unknown[]) => {
+      handlers.set(event, (args) => {
         const last = args.at(-1);
         const answer = typeof last === "function" ? (last as (...reply: unknown[]) => void) : () => {};
         attempt(() => {

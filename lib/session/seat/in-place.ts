@@ -147,11 +147,7 @@ function createSiteOrders(options: SiteOrdersOptions): SiteOrders {
   async function obey(order: Operate): Promise<Result<Outcome | null, string>> {
     switch (order.do) {
       case "crash":
-        if (order.graceful === true) {
-          options.site()?.running()?.runtime.leave();
-          // The server drops a release that arrives together with the disconnect, so a round trip separates them.
-          await connection.askClock();
-        }
+        if (order.graceful === true) options.site()?.running()?.runtime.leave();
         await options.site()?.crash(order.disk);
         return ok(null);
       case "restart":

@@ -232,10 +232,7 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     askClock: () => ask(z.number(), (answer) => control.emit("clock", answer)),
     connected: () => control.connected,
     close: () => {
-      // Closes the transport, not each namespace. Socket.IO's server ignores packets that arrive in the same read as
-      // the namespace's disconnect, and with them the release of the lease.
-      manager.reconnection(false);
-      manager.engine?.close();
+      for (const socket of [control, coordination, edge]) socket.disconnect();
     },
   };
 }

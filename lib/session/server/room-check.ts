@@ -106,7 +106,7 @@ export function createRoomCheck(kind: DeviceFound["kind"]): RoomCheck {
     store,
     close() {
       stop();
-      manager._close();
+      socket.disconnect();
       cancelAsking();
       keepTrials([]);
       store.close();
