@@ -54,6 +54,8 @@ export function explainStoreError(error: unknown, dataDir: string): string {
   const elsewhere = `Choose another: DATA_DIR=~/faultline-data ${commands.start}`;
   if (code === "SQLITE_FULL" || code === "ENOSPC")
     return `The disk of the data folder ${dataDir} is full: nothing more can be stored. Free some space, and the labs go on by themselves.`;
+  if (code === "SQLITE_NO_DRIVER")
+    return `${message}. Reinstall with optional dependencies; on Windows on ARM, install the x64 build of Node.js first.`;
   if (code === "SQLITE_BUSY")
     return `Another Faultline uses the data folder ${dataDir}. Stop it, or give this one a folder of its own: DATA_DIR=.data2 ${commands.start}`;
   if (isDamaged(code))

@@ -1,22 +1,23 @@
 import {
   chownSync,
   closeSync,
-  copyFileSync,
   existsSync,
   fsyncSync,
   mkdirSync,
+  mkdtempSync,
   openSync,
+  realpathSync,
   renameSync,
   rmSync,
   statSync,
 } from "node:fs";
-import { basename, join } from "node:path";
-import Database from "libsql";
+import { basename, dirname, join } from "node:path";
 import { z } from "zod";
 import { readConfig } from "../config";
 import { commands } from "../place";
 import { explainStoreError, isStoreError } from "../start-error";
 import { lockFolder } from "./folder-lock.js";
+import { loadDriver, withAttached } from "./sqlite.js";
 import { checkVersion } from "./version";
 
 const versionSchema = z.tuple([z.object({ user_version: z.int() })]);
@@ -30,16 +31,21 @@ export function backUp(dataDir: string, file: string): void {
   const source = join(dataDir, "faultline.db");
   if (existsSync(file)) throw new Error(`${file} exists already.`);
   if (!existsSync(source)) throw new Error(`There are no labs in the data folder ${dataDir}.`);
-  const partial = `${file}.partial`;
-  rmSync(partial, { force: true });
-  const database = new Database(source, { readonly: true });
+  if (!existsSync(dirname(file))) throw new Error(`The folder ${dirname(file)} does not exist.`);
+  withCopy(source, dirname(file), (copy) => renameSync(copy, file));
+}
+
+/** Copies a database, including its write-ahead log, into a new temporary directory in `folder`. */
+function withCopy(source: string, folder: string, use: (copy: string) => void): void {
+  const temporary = mkdtempSync(join(folder, "faultline-partial-"));
   try {
-    database.prepare("VACUUM INTO ?").run(partial);
+    const copy = join(temporary, "copy.db");
+    withAttached(source, (database) => database.prepare("VACUUM attached INTO ?").run(copy));
+    sync(copy);
+    use(copy);
   } finally {
-    database.close();
+    rmSync(temporary, { recursive: true });
   }
-  sync(partial);
-  renameSync(partial, file);
 }
 
 /**
@@ -48,19 +54,21 @@ export function backUp(dataDir: string, file: string): void {
  */
 export function restore(file: string, dataDir: string): string | null {
   check(file);
+  const target = join(dataDir, "faultline.db");
+  if (existsSync(target) && realpathSync.native(file) === realpathSync.native(target))
+    throw new Error(`${file} is the data folder's own database, not a backup.`);
   mkdirSync(dataDir, { recursive: true });
   const lock = lockFolder(dataDir);
   try {
-    const partial = join(dataDir, "restored.partial");
-    copyFileSync(file, partial);
-    sync(partial);
     const before = join(dataDir, `before-${new Date().toISOString().replaceAll(/\D/g, "")}`);
     const present = ["faultline.db", "faultline.db-wal", "faultline.db-shm"].filter((name) =>
       existsSync(join(dataDir, name)),
     );
-    if (present.length > 0) mkdirSync(before);
-    for (const name of present) renameSync(join(dataDir, name), join(before, name));
-    renameSync(partial, join(dataDir, "faultline.db"));
+    withCopy(file, dataDir, (copy) => {
+      if (present.length > 0) mkdirSync(before);
+      for (const name of present) renameSync(join(dataDir, name), join(before, name));
+      renameSync(copy, target);
+    });
     giveToOwner(dataDir, [
       "faultline.db",
       "faultline.lock",
@@ -82,14 +90,19 @@ function giveToOwner(folder: string, names: readonly string[]): void {
 /** Throws where the file is no sound copy, or one of a later version. */
 function check(file: string): void {
   if (!existsSync(file)) throw new Error(`There is no ${file}.`);
-  const database = new Database(file, { readonly: true });
+  // Outside the `try`, so that a missing driver is not blamed on the file.
+  loadDriver();
+  let version: number;
   try {
-    soundSchema.parse(database.prepare("PRAGMA quick_check").all());
-    const [{ user_version: version }] = versionSchema.parse(database.prepare("PRAGMA user_version").all());
-    checkVersion(version, "DATA_NEWER");
-  } finally {
-    database.close();
+    version = withAttached(file, (database) => {
+      soundSchema.parse(database.prepare("PRAGMA attached.quick_check").all());
+      database.prepare("SELECT lab, n, json FROM events LIMIT 1").all();
+      return versionSchema.parse(database.prepare("PRAGMA attached.user_version").all())[0].user_version;
+    });
+  } catch (cause) {
+    throw new Error(`${file} is not a readable Faultline backup.`, { cause });
   }
+  checkVersion(version, "DATA_NEWER");
 }
 
 function sync(file: string): void {
@@ -125,6 +138,9 @@ function copy(verb: Verb, [file, ...more]: readonly string[]): string {
     const kept = before === null ? "" : ` What was there before is in ${before}.`;
     return `The labs of ${file} are in ${dataDir} again.${kept}`;
   } catch (error) {
+    // A backup only reads the data folder, so a failed system call concerns the destination.
+    if (verb === "backup" && error instanceof Error && "syscall" in error)
+      throw new Error(`${file} cannot be written (${error.message}).`);
     throw isStoreError(error) ? new Error(explainStoreError(error, dataDir)) : error;
   }
 }

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import Database from "libsql";
+import { loadDriver } from "./sqlite.js";
 
 /**
  * Takes a data folder for this process, or throws `SQLITE_BUSY`: two servers on one folder would both number
@@ -8,12 +8,18 @@ import Database from "libsql";
  */
 export function lockFolder(dataDir) {
   const lock = open(join(dataDir, "faultline.lock"));
-  lock.exec("PRAGMA busy_timeout = 0; BEGIN EXCLUSIVE");
+  try {
+    lock.exec("PRAGMA busy_timeout = 0; BEGIN EXCLUSIVE");
+  } catch (error) {
+    lock.close();
+    throw error;
+  }
   return lock;
 }
 
 /** The driver gives no code where a file cannot be made: then nothing can be written in the folder. */
 function open(file) {
+  const Database = loadDriver();
   try {
     return new Database(file);
   } catch {

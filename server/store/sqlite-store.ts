@@ -293,8 +293,8 @@ function startSqliteThread({ dataDir, pagesMost = 0 }: SqliteOptions): SqliteThr
     run: (lane, ...steps) => ask({ lane, steps }),
     eraseIn: async (copies, lab) => void (await ask({ copies, lab })),
     async close() {
-      await ask({ isLast: true });
-      await worker.terminate();
+      // Only the end of the thread frees the prepared statements, which keep the files open.
+      await ask({ isLast: true }).finally(() => worker.terminate());
     },
   };
 }

@@ -1,8 +1,8 @@
 import { accessSync, constants, mkdirSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
-import Database from "libsql";
 import { lockFolder } from "./folder-lock.js";
+import { loadDriver, withAttached } from "./sqlite.js";
 
 // The database has a thread of its own: syncing a disk takes milliseconds, or seconds on a bad day, in which no
 // heartbeat could be answered. It runs what it is sent and knows nothing of labs. Plain JavaScript, since a thread's
@@ -10,6 +10,7 @@ import { lockFolder } from "./folder-lock.js";
 const { dataDir, pagesMost } = workerData;
 
 function open(file, synchronous) {
+  const Database = loadDriver();
   const database = new Database(file);
   database.exec(`PRAGMA busy_timeout = 5000; PRAGMA journal_mode = WAL; PRAGMA synchronous = ${synchronous}`);
   if (pagesMost !== null) database.exec(`PRAGMA max_page_count = ${pagesMost}`);
@@ -81,14 +82,14 @@ function runInPlace(opened, lane, steps) {
 
 /** Copies may be of any version, so the tables that hold data of labs are found by their column `lab`. */
 const tablesOfLabs =
-  "SELECT tables.name FROM sqlite_master AS tables JOIN pragma_table_info(tables.name) AS columns ON columns.name = 'lab' WHERE tables.type = 'table'";
+  "SELECT tables.name FROM attached.sqlite_master AS tables JOIN pragma_table_info(tables.name) AS columns ON columns.name = 'lab' WHERE tables.type = 'table'";
 
 function eraseIn(copy, lab) {
-  const database = new Database(copy);
-  for (const { name } of database.prepare(tablesOfLabs).all())
-    database.prepare(`DELETE FROM ${name} WHERE lab = ?`).run(lab);
-  const isEmpty = database.prepare("SELECT lab FROM events LIMIT 1").all().length === 0;
-  database.close();
+  const isEmpty = withAttached(copy, (database) => {
+    for (const { name } of database.prepare(tablesOfLabs).all())
+      database.prepare(`DELETE FROM ${name} WHERE lab = ?`).run(lab);
+    return database.prepare("SELECT lab FROM events LIMIT 1").all().length === 0;
+  });
   if (isEmpty) rmSync(copy);
 }
 

@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join as joinPath } from "node:path";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { join } from "./fake-seat";
@@ -14,7 +15,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const cli = new URL("../../server/main.ts", import.meta.url).pathname;
+const cli = fileURLToPath(new URL("../../server/main.ts", import.meta.url));
 
 /** What the command says, on whichever channel. */
 async function run(verb: "backup" | "restore", file: string, dataDir: string): Promise<string> {
