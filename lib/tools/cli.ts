@@ -1,4 +1,4 @@
-import { closeSync, openSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import * as z from "zod/mini";
 import { replayOf } from "../history/writes/replay";
 import { err, ok, type Result } from "../kernel/result";
@@ -15,6 +15,7 @@ import { type Run, runPlan } from "../sim/run";
 import { type CliArgs, readArgs, usage } from "./cli-args";
 import { pathOf, readLesson, readScenario, readScenarioInput } from "./command-line";
 import { playAct } from "./lesson/play";
+import { checkOutputs } from "./output-files";
 import { complain, print } from "./print";
 import { brokenExpectation, shrink } from "./shrink";
 import { type Script, underPreset } from "./solo/scripts";
@@ -53,10 +54,8 @@ function main(argv: readonly string[]): number | Promise<number> {
 async function runAll(args: RunArgs): Promise<number> {
   const plans = plansOf(args);
   if (!plans.ok) return complain(plans.error);
-  for (const file of [args.reportFile, args.traceFile]) {
-    const why = file === null ? null : whyNotWritten(file);
-    if (why !== null) return complain(`${file}: expected a file that can be written (${why})`);
-  }
+  const problem = checkOutputs({ report: args.reportFile, trace: args.traceFile });
+  if (problem !== null) return complain(problem);
   await openForRules(plans.value.flatMap(({ cluster }) => cluster.app.rules));
   let status = 0;
   for (const plan of plans.value) {
@@ -65,16 +64,6 @@ async function runAll(args: RunArgs): Promise<number> {
     }
   }
   return status;
-}
-
-/** Null where it can be: a run is not played for a file that then cannot be kept. */
-function whyNotWritten(file: string): string | null {
-  try {
-    closeSync(openSync(pathOf(file), "a"));
-    return null;
-  } catch (thrown) {
-    return thrown instanceof Error && "code" in thrown ? String(thrown.code) : String(thrown);
-  }
 }
 
 /** One row a system: what the same schedule comes to there. Who cannot run it is left out, with the reason on stderr. */

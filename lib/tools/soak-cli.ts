@@ -1,6 +1,7 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { pathOf } from "./command-line";
+import { saveJson } from "./output-files";
 import { print } from "./print";
 import { readSoakArgs, type SoakArgs, usage } from "./soak-args";
 import type { Broken } from "./soak-batch";
@@ -72,8 +73,7 @@ function report({ row, seed, property, what, scenario }: Broken, folder: string 
     return;
   }
   const name = `${row}-${seed}-${property}`.toLowerCase().replace(/[^a-z0-9]+/g, "-");
-  const file = join(folder, `${name}.json`);
-  writeFileSync(pathOf(file), `${JSON.stringify(scenario, null, 2)}\n`);
+  const file = saveJson(join(folder, name), scenario);
   printLine({ row, seed, property, what, replay, smallest: `npm -s run sim -- '${file}'` });
 }
 

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { reportSchema } from "../../lib/protocol/report";
 import { traceEventSchema, traceHeaderSchema } from "../../lib/protocol/trace";
+import { saveJson } from "../../lib/tools/output-files";
 import { openCommandLine } from "./command-line";
 
 const { folder, write, run: sim, runForOneLine, close } = await openCommandLine("lib/tools/cli.ts");
@@ -215,4 +216,24 @@ test("a scenario brings its own merge function, and every city shows what it mak
   expect(stderr).toBe("");
   expect(JSON.parse(stdout).expect).toMatchObject([{ ok: true }]);
   expect(status).toBe(0);
+});
+
+test("--report and --trace replace their own earlier output and nothing else", async () => {
+  const yaml = "name: y\ndurationMs: 900\nsites: [mumbai, pune]\n";
+  const input = write("input.yaml", yaml);
+  const outputs = ["--report", "again.json", "--trace", "again.jsonl"];
+  for (const seed of ["1", "2"]) expect((await sim(input, "--seed", seed, ...outputs)).status).toBe(0);
+  for (const refused of [
+    ["--report", input],
+    ["--trace", write("class.jsonl", '{"v":"faultline-trace/1","lab":"ABCDEF"}\n')],
+    ["--report", "same", "--trace", "./same"],
+  ])
+    expect(await sim(input, ...refused)).toMatchObject({ status: 2, stdout: "" });
+  expect(readFileSync(join(folder, input), "utf8")).toBe(yaml);
+});
+
+test("a soak saves its scenario beside a different file of the same name, once", () => {
+  write("found.json", "mine");
+  const stem = join(folder, "found");
+  expect([saveJson(stem, {}), saveJson(stem, {})]).toEqual([`${stem}-2.json`, `${stem}-2.json`]);
 });

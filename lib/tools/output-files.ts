@@ -1,0 +1,54 @@
+import { closeSync, existsSync, openSync, readFileSync, readSync, statSync, writeFileSync } from "node:fs";
+import { pathOf } from "./command-line";
+
+/** How the simulator's own files begin. Downloads from a live lab do not match: they cannot be regenerated. */
+const signatures = {
+  report: /^\{"scenario":"(?:[^"\\]|\\.)*","seed":\d+,"config":/,
+  trace: /^\{"v":"faultline-trace\/1","lab":null,/,
+};
+
+/** Checks before a run that its output can be written without destroying anything. Returns an error line or null. */
+export function checkOutputs(files: Readonly<Record<keyof typeof signatures, string | null>>): string | null {
+  const inodes = new Set<string>();
+  for (const kind of ["report", "trace"] as const) {
+    const file = files[kind];
+    if (file === null) continue;
+    const path = pathOf(file);
+    try {
+      closeSync(openSync(path, "a"));
+      const stats = statSync(path, { bigint: true });
+      if (!stats.isFile()) continue;
+      const inode = `${stats.dev}:${stats.ino}`;
+      if (inodes.has(inode)) return `${file}: expected different files for --report and --trace`;
+      inodes.add(inode);
+      if (stats.size > 0 && !signatures[kind].test(readHead(path)))
+        return `${file}: expected a new file or an earlier simulator ${kind}; refusing to overwrite it`;
+    } catch (error) {
+      const code = error instanceof Error && "code" in error ? error.code : error;
+      return `${file}: expected a file that can be written (${code})`;
+    }
+  }
+  return null;
+}
+
+function readHead(path: string): string {
+  const buffer = Buffer.alloc(4096);
+  const descriptor = openSync(path, "r");
+  try {
+    return buffer.toString("utf8", 0, readSync(descriptor, buffer));
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** Writes `STEM.json`, or `STEM-2.json` and so on if that holds something else. Returns the name used. */
+export function saveJson(stem: string, value: unknown): string {
+  const text = `${JSON.stringify(value, null, 2)}\n`;
+  for (let n = 1; ; n += 1) {
+    const file = n === 1 ? `${stem}.json` : `${stem}-${n}.json`;
+    const path = pathOf(file);
+    if (existsSync(path) && readFileSync(path, "utf8") !== text) continue;
+    writeFileSync(path, text);
+    return file;
+  }
+}
