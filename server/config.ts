@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { err, ok, type Result } from "../lib/kernel/result";
 import type { ClaimReply } from "../lib/protocol/lab/wire";
-import { type SettingName, settingTexts } from "../lib/protocol/settings";
+import type { SettingName } from "../lib/protocol/settings";
 import { commands } from "./place";
 import type { TurnServer } from "./turn";
 
@@ -86,7 +86,7 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): R
       ({ path: [name], message }) =>
         `${String(name)}=${isSecret(String(name)) ? "…" : given[String(name)]}: ${message}`,
     );
-    return err(`${lines.join("\n")}\n\`${commands.help}\` explains every setting.`);
+    return err(`${lines.join("\n")}\n\`${commands.withFlags} --help\` explains every setting.`);
   }
   const values = parsed.data;
   if (values.TURN_URL.length > 0 !== (values.TURN_SECRET !== undefined))
@@ -126,18 +126,9 @@ function isSecret(name: string): boolean {
   return /_(KEY|SECRET)$|^REDIS_/.test(name);
 }
 
-/** What `--help` prints. */
-export function helpText(): string {
-  const lines = Object.entries(settingTexts).map(([name, text]) => `  ${name}\n      ${text}`);
-  return [
-    `${commands.start}: serves the lab. Settings are environment variables, e.g.`,
-    `  PORT=8080 ${commands.start}`,
-    "",
-    ...lines,
-    "",
-    `${commands.backup} FILE: copies all labs into a file, while they are at work.`,
-    `${commands.restore} FILE: puts them back into the data folder of a server that is stopped.`,
-  ].join("\n");
+/** Why `value` is invalid for one setting, or null. */
+export function settingProblem(name: SettingName, value: string): string | null {
+  return settings[name].safeParse(value).error?.issues[0]?.message ?? null;
 }
 
 type IceServer = ClaimReply["iceServers"][number];

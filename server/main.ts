@@ -1,26 +1,40 @@
 #!/usr/bin/env node
 import { existsSync, readFileSync } from "node:fs";
-import { helpText } from "./config";
-import { commands, packageVersion, sourcesMark } from "./place";
+import { helpText, parseCommandLine } from "./cli-args";
+import { commands, isPackage, packageVersion, sourcesMark } from "./place";
 
-/** The program, from the repository or from the package: serves the lab, or does what its first word says. */
-async function run([verb, ...more]: readonly string[]): Promise<void> {
-  switch (verb) {
-    case undefined:
+/** The `faultline` command. Each subcommand loads only the modules it needs. */
+async function run(args: readonly string[]): Promise<void> {
+  const parsed = parseCommandLine(args);
+  if (!parsed.ok) {
+    process.stderr.write(`${parsed.error}\n`);
+    process.exitCode = 2;
+    return;
+  }
+  const { command, env } = parsed.value;
+  Object.assign(process.env, env);
+  switch (command) {
+    case "serve":
       return serveBuilt();
+    case "sim":
+    case "check":
+      // Both are programs that read `process.argv`. They resolve paths against INIT_CWD, which is right only under
+      // this repository's own npm scripts.
+      process.argv.splice(2, 1);
+      if (isPackage) delete process.env.INIT_CWD;
+      await (command === "sim" ? import("../lib/tools/cli") : import("../lib/tools/check/cli"));
+      return;
     case "backup":
     case "restore":
-      return (await import("./store/backup")).copyLabs(verb, more);
+      return (await import("./store/backup")).copyLabs(command, parsed.value.file);
     case "healthy":
       process.exitCode = (await isReady()) ? 0 : 1;
       return;
-    case "--help":
-    case "-h":
+    case "help":
       process.stdout.write(`${helpText()}\n`);
       return;
-    default:
-      process.stderr.write(`unknown argument ${verb}; \`${commands.help}\` lists what there is\n`);
-      process.exitCode = 2;
+    case "version":
+      process.stdout.write(`${packageVersion}\n`);
   }
 }
 

@@ -17,19 +17,12 @@ export const nextBuild = join(root, ".next");
 export const pageDataPath = join(root, "dist", "page-data.json");
 
 /** The package has no sources. */
-const isPackage = !existsSync(join(root, "server"));
+export const isPackage = !existsSync(join(root, "server"));
+
+/** In PowerShell `npm` is a script that can lose the `--` before flags. `npm.cmd` works in every Windows shell. */
+const npm = process.platform === "win32" ? "npm.cmd" : "npm";
 
 /** How a person starts each thing here, for sentences that tell it. */
 export const commands = isPackage
-  ? {
-      start: "faultline",
-      help: "faultline --help",
-      backup: "faultline backup",
-      restore: "faultline restore",
-    }
-  : {
-      start: "npm start",
-      help: "npm start -- --help",
-      backup: "npm run backup --",
-      restore: "npm run restore --",
-    };
+  ? { start: "faultline", withFlags: "faultline", restore: "faultline restore" }
+  : { start: "npm start", withFlags: `${npm} start --`, restore: `${npm} run restore --` };

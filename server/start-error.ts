@@ -10,15 +10,15 @@ export function explainStartError(error: unknown, { port, host, dataDir }: Confi
     error instanceof Error ? (error as NodeJS.ErrnoException) : { code: "", message: String(error) };
   switch (code) {
     case "EADDRINUSE":
-      return `Port ${port} is taken: perhaps Faultline already runs. Stop the other program, or choose another port: PORT=${port + 1} ${commands.start}`;
+      return `Port ${port} is taken: perhaps Faultline already runs. Stop the other program, or choose another port: ${commands.withFlags} --port ${port + 1}`;
     case "EACCES":
     case "EPERM":
       return message.includes("listen")
-        ? `This system does not let you listen on port ${port}. Choose one above 1023: PORT=3000 ${commands.start}`
+        ? `This system does not let you listen on port ${port}. Choose one above 1023: ${commands.withFlags} --port 3000`
         : explainStoreError(error, dataDir);
     case "EADDRNOTAVAIL":
     case "ENOTFOUND":
-      return `This computer has no address ${host}. Leave HOST out to listen on all of its networks.`;
+      return `This computer has no address ${host}. Leave out --host and HOST to listen on all of its networks.`;
     default:
       return isStoreError(error)
         ? explainStoreError(error, dataDir)
@@ -51,13 +51,13 @@ export function storeTrouble(error: unknown): string | null {
 export function explainStoreError(error: unknown, dataDir: string): string {
   const code = codeOf(error);
   const message = error instanceof Error ? error.message : String(error);
-  const elsewhere = `Choose another: DATA_DIR=~/faultline-data ${commands.start}`;
+  const elsewhere = `Choose another: ${commands.withFlags} --data-dir FOLDER`;
   if (code === "SQLITE_FULL" || code === "ENOSPC")
     return `The disk of the data folder ${dataDir} is full: nothing more can be stored. Free some space, and the labs go on by themselves.`;
   if (code === "SQLITE_NO_DRIVER")
     return `${message}. Reinstall with optional dependencies; on Windows on ARM, install the x64 build of Node.js first.`;
   if (code === "SQLITE_BUSY")
-    return `Another Faultline uses the data folder ${dataDir}. Stop it, or give this one a folder of its own: DATA_DIR=.data2 ${commands.start}`;
+    return `Another Faultline uses the data folder ${dataDir}. Stop it, or give this one a folder of its own: ${commands.withFlags} --data-dir .data2`;
   if (isDamaged(code))
     return `The database in the data folder ${dataDir} is damaged (${message}). Move the folder away to begin afresh, or put a copy in its place.`;
   if (code === "DATA_NEWER")

@@ -37,12 +37,14 @@ export type CliArgs =
       readonly checkDeterminism: boolean;
     };
 
-export const usage = `npm -s run sim -- FILE… [--seed N | --seeds A..B] [--report FILE] [--trace FILE] [--check-determinism]
-npm -s run sim -- --scenario NAME [the same options]
-npm -s run sim -- FILE… --presets all|NAME,NAME…
-npm -s run sim -- --lesson NAME|FILE [--seed N | --seeds A..B] [--students N]
-npm -s run sim -- --shrink FILE [--seed N]
-npm -s run sim -- --list | --schema | --help
+export const usage = `faultline sim FILE… [--seed N | --seeds A..B] [--report FILE] [--trace FILE] [--check-determinism]
+faultline sim --scenario NAME [the same options]
+faultline sim FILE… --presets all|NAME,NAME…
+faultline sim --lesson NAME|FILE [--seed N | --seeds A..B] [--students N]
+faultline sim --shrink FILE [--seed N]
+faultline sim --list | --schema | --help
+
+In a clone: npm -s run sim -- …
 `;
 
 const seedsAtMost = 1_000_000;

@@ -14,7 +14,6 @@ import {
 import { basename, dirname, join } from "node:path";
 import { z } from "zod";
 import { readConfig } from "../config";
-import { commands } from "../place";
 import { explainStoreError, isStoreError } from "../start-error";
 import { lockFolder } from "./folder-lock.js";
 import { loadDriver, withAttached } from "./sqlite.js";
@@ -114,21 +113,19 @@ function sync(file: string): void {
 type Verb = "backup" | "restore";
 
 /** Copies the labs into a file, or back; says in one sentence what was done, or why not. */
-export function copyLabs(verb: Verb, files: readonly string[]): void {
+export function copyLabs(verb: Verb, file: string): void {
   try {
-    process.stdout.write(`${copy(verb, files)}\n`);
+    process.stdout.write(`${copy(verb, file)}\n`);
   } catch (error) {
     process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
     process.exitCode = 1;
   }
 }
 
-function copy(verb: Verb, [file, ...more]: readonly string[]): string {
+function copy(verb: Verb, file: string): string {
   const config = readConfig(process.env);
   if (!config.ok) throw new Error(config.error);
   const { dataDir } = config.value;
-  if (file === undefined || more.length > 0)
-    throw new Error(`${commands[verb]} FILE. DATA_DIR names the data folder.`);
   try {
     if (verb === "backup") {
       backUp(dataDir, file);

@@ -11,7 +11,8 @@ import type { View } from "../../lib/protocol/view";
 import { bundledScenarios } from "../../lib/scenario/bundled/all";
 import { rankAddresses } from "../../server/addresses";
 import { planLab } from "../../server/catalogue";
-import { helpText, readConfig } from "../../server/config";
+import { helpText } from "../../server/cli-args";
+import { readConfig } from "../../server/config";
 import { explainStartError } from "../../server/start-error";
 import { createSqliteStore } from "../../server/store/sqlite-store";
 
@@ -55,7 +56,7 @@ test("a taken port and a folder that cannot be written are told in words with a 
   await new Promise<void>((resolve) => taken.listen(0, "127.0.0.1", resolve));
   const second = createServer();
   const error = await new Promise((resolve) => second.once("error", resolve).listen(taken.address()));
-  expect(explainStartError(error, config.value)).toMatch(/Port 4000 is taken.*PORT=4001 npm start/);
+  expect(explainStartError(error, config.value)).toMatch(/Port 4000 is taken.* start -- --port 4001/);
   taken.close();
   const folder = mkdtempSync(join(tmpdir(), "faultline-words-"));
   writeFileSync(join(folder, "file"), "");
@@ -67,11 +68,11 @@ test("a taken port and a folder that cannot be written are told in words with a 
     );
     return explainStartError(refused, config.value);
   };
-  expect(await refusalOf("file/data")).toMatch(/data folder somewhere cannot be written.*DATA_DIR=/);
+  expect(await refusalOf("file/data")).toMatch(/data folder somewhere cannot be written.*--data-dir/);
   // No mode stops root, so that a folder in the file's place has to: the system refuses both in the same way.
   mkdirSync(join(folder, "read-only", "faultline.lock"), { recursive: true });
   chmodSync(join(folder, "read-only"), 0o555);
-  expect(await refusalOf("read-only")).toMatch(/data folder somewhere cannot be written.*DATA_DIR=/);
+  expect(await refusalOf("read-only")).toMatch(/data folder somewhere cannot be written.*--data-dir/);
   chmodSync(join(folder, "read-only"), 0o755);
   const first = await createSqliteStore(join(folder, "data"));
   expect(await refusalOf("data")).toMatch(/Another Faultline uses the data folder/);

@@ -5,7 +5,8 @@ import { complain, print } from "../print";
 import { readHistories } from "./read-histories";
 import type { Subject } from "./subject";
 
-const usage = `npm -s run check -- FILE…
+const usage = `faultline check FILE…
+In a clone: npm -s run check -- FILE…
 
 Checks recorded histories: a Faultline trace or report, a Jepsen history (EDN or JSON), and other formats.
 Prints one verdict a line: {file, history?, model, check, verdict, witness, text, steps, ms}.

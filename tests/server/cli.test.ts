@@ -1,0 +1,54 @@
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { parseCommandLine } from "../../server/cli-args";
+import { packageVersion, root } from "../../server/place";
+
+const folder = mkdtempSync(join(tmpdir(), "faultline-cli-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function faultline(args: readonly string[], env: Record<string, string> = {}) {
+  const options = { cwd: root, env: { ...process.env, ...env }, encoding: "utf8" } as const;
+  return spawnSync(process.execPath, ["--import", "tsx", "server/main.ts", ...args], options);
+}
+
+test("serve is the default command, and flags map to settings", () => {
+  const flags = ["--port", "3001", "--data-dir=C:\\Users\\A B\\labs"];
+  const value = { command: "serve", env: { PORT: "3001", DATA_DIR: "C:\\Users\\A B\\labs" } };
+  for (const args of [flags, ["serve", ...flags]])
+    expect(parseCommandLine(args)).toEqual({ ok: true, value });
+});
+
+test.each(["--prot 1", "--port", "--port=", "--port -1", "--port 70000", "start", "backup", "restore a b"])(
+  "`%s` is refused in one line that names the argument",
+  (line) => {
+    const error = expect.stringMatching(new RegExp(`^.*${line.split(/[ =]/)[0]}.* See .*--help.*$`));
+    expect(parseCommandLine(line.split(" "))).toEqual({ ok: false, error });
+  },
+);
+
+test("--version prints the package version", () => {
+  expect(faultline(["--version"]).stdout).toBe(`${packageVersion}\n`);
+});
+
+test("a flag overrides its environment variable", () => {
+  const { stderr } = faultline(["backup", join(folder, "copy.db"), "--data-dir", folder], {
+    DATA_DIR: "other",
+  });
+  expect(stderr).toBe(`There are no labs in the data folder ${folder}.\n`);
+});
+
+test("check reads the trace that sim writes", () => {
+  const trace = join(folder, "trace.jsonl");
+  expect(faultline(["sim", "--scenario", "write-that-vanished", "--trace", trace]).status).toBe(0);
+  expect(faultline(["check", trace]).stdout).toContain('"verdict":');
+});
+
+test("a missing SQLite binary is explained in one line", () => {
+  // With this variable libsql looks for a local build of its binary, and finds none.
+  const { status, stderr } = faultline(["restore", "LICENSE", "--data-dir", folder], { LIBSQL_JS_DEV: "1" });
+  expect(status).toBe(1);
+  expect(stderr).toMatch(/^The SQLite driver .* x64 build of Node.*\n$/);
+});
