@@ -7,11 +7,13 @@ import type { Visitor } from "./http/visitor";
 /** An address of this machine that another computer may be able to reach. */
 type LanAddress = { readonly address: string; readonly label: string };
 
-type Interface = { readonly name: string; readonly address: string };
+type Interface = { readonly name: string; readonly address: string; readonly mac?: string };
 
 /** Interface names of virtual networks: containers, virtual machines, VPNs. Their addresses come last. */
 const virtualName =
-  /^(docker|br-|veth|virbr|vmnet|vboxnet|vEthernet|utun|tun|tap|wg|tailscale|zt|ppp|cni|flannel|podman|lxc|awdl|llw|bridge)/i;
+  /^(docker|br-|veth|virbr|vmnet|vboxnet|vEthernet|utun|tun|tap|wg|tailscale|zt|ppp|cni|flannel|podman|lxc|awdl|llw|bridge|vnic|feth|ipsec)|virtual|vmware|hyper-v|vpn|wireguard|zerotier|hamachi|loopback|bluetooth/i;
+/** Host-side adapters of VirtualBox and VMware, which Windows may simply call "Ethernet 2". */
+const virtualMac = /^(0a:00:27|00:50:56:c0):/i;
 
 /** Whether a server that listens on `host` is reached under every address of this machine. */
 export function isEverywhere(host: string): boolean {
@@ -21,8 +23,8 @@ export function isEverywhere(host: string): boolean {
 /** This machine's IPv4 addresses, the one a classroom most likely shares first. */
 export function lanAddresses(): readonly LanAddress[] {
   const found = Object.entries(networkInterfaces()).flatMap(([name, entries = []]) =>
-    entries.flatMap(({ family, internal, address }) =>
-      family === "IPv4" && !internal ? [{ name, address }] : [],
+    entries.flatMap(({ family, internal, address, mac }) =>
+      family === "IPv4" && !internal ? [{ name, address, mac }] : [],
     ),
   );
   return rankAddresses(found);
@@ -36,9 +38,9 @@ export function rankAddresses(found: readonly Interface[]): readonly LanAddress[
     .map(({ name, address, rank }) => ({ address, label: rank >= 3 ? `${name}, virtual` : name }));
 }
 
-function rankOf({ name, address }: Interface): number {
+function rankOf({ name, address, mac = "" }: Interface): number {
   if (address.startsWith("169.254.")) return 5;
-  if (virtualName.test(name)) return 4;
+  if (virtualName.test(name) || virtualMac.test(mac)) return 4;
   if (/^100\.(6[4-9]|[7-9]\d|1[01]\d|12[0-7])\./.test(address)) return 3;
   if (/^192\.168\./.test(address)) return 0;
   return /^(10\.|172\.(1[6-9]|2\d|3[01])\.)/.test(address) ? 1 : 2;

@@ -1,6 +1,5 @@
 import pino, { type DestinationStream, type Logger } from "pino";
-import { renderUnicodeCompact } from "uqr";
-import { isEverywhere, lanAddresses } from "./addresses";
+import { showBanner } from "./banner";
 import { type Config, readConfig } from "./config";
 import { startPages } from "./http/pages";
 import { type LabServerOptions, startLabServer } from "./lab-server";
@@ -51,41 +50,12 @@ async function start(config: Config, { dev, version }: Serving): Promise<void> {
   });
   stopOnSignals(() => Promise.all([server.close(), stun?.close()]));
   server.setPages(pages);
-  process.stdout.write(`${bannerText(config, server.port)}\n`);
+  showBanner(config, server.port);
 }
 
 function fail(why: string, status: number): never {
   process.stderr.write(`${why}\n`);
   process.exit(status);
-}
-
-/** What the terminal shows once the lab can be opened: every address, and a QR code of the likeliest. */
-export function bannerText({ host, publicUrl, warnings }: Config, port: number): string {
-  const local = `http://localhost:${port}`;
-  const lan = isEverywhere(host) ? lanAddresses() : [];
-  const network = lan.map(({ address, label }) => `http://${address}:${port}   (${label})`);
-  const listed = publicUrl === null ? network : [publicUrl.origin, ...network];
-  const best = publicUrl?.origin ?? (lan[0] === undefined ? null : `http://${lan[0].address}:${port}`);
-  const lines = ["", "  Faultline is running.", "", `  On this computer:  ${local}`];
-  lines.push(
-    ...listed.map((url, index) => `  ${index === 0 ? "For the class:     " : "                   "}${url}`),
-  );
-  if (warnings.length > 0) lines.push("", ...warnings.map((warning) => `  ${warning}`));
-  if (best === null) {
-    const reason = isEverywhere(host) ? "This computer is on no network" : `It listens on ${host} only`;
-    return [...lines, "", `  ${reason}, so only its own browsers can join.`, ""].join("\n");
-  }
-  const code = renderUnicodeCompact(best, { ecc: "M", border: 2 }).replaceAll(/^/gm, "  ");
-  return [
-    ...lines,
-    "",
-    code,
-    "",
-    `  This code opens ${best}`,
-    "  The console lets you choose another address for the code it shows.",
-    `  If the system's firewall asks, allow connections to Node.js: the class needs port ${port} (TCP and UDP).`,
-    "",
-  ].join("\n");
 }
 
 /**

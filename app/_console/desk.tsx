@@ -162,7 +162,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
           </div>
           <Bar
             lab={lab}
-            screenUrl={`/screen/${lab.code}?at=${encodeURIComponent(address.origin)}`}
+            screenUrl={`/screen/${lab.code}${address.isAutomatic ? "" : `?at=${encodeURIComponent(address.origin)}`}`}
             run={run}
           />
           {lab.pods.length > 1 && pod !== null && (

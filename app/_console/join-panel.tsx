@@ -1,9 +1,9 @@
 "use client";
-import { useEffect, useState } from "react";
+import { useState } from "react";
+import { joinOrigin, useJoinOrigins } from "../_join/join-origins";
 import { isLoopback, originOf, spokenAddress } from "../_join/join-url";
 import { Address, QrCode } from "../_join/qr-code";
 import { SelectField, TextField } from "../_kit/field";
-import { findLab } from "../_lab/api";
 
 const otherAddress = "other";
 
@@ -11,6 +11,8 @@ const otherAddress = "other";
 export type JoinAddress = {
   /** The origin that code and links are made of. */
   readonly origin: string;
+  /** The teacher has not chosen an address, so `origin` follows the network. */
+  readonly isAutomatic: boolean;
   readonly known: readonly string[];
   readonly picked: string;
   readonly typed: string;
@@ -23,27 +25,19 @@ export type JoinAddress = {
  * opened `localhost` gets the first that another computer can reach.
  */
 export function useJoinAddress(code: string): JoinAddress {
-  const [told, setTold] = useState<readonly string[]>([]);
+  const origins = useJoinOrigins(code);
   const [choice, setChoice] = useState<string | null>(null);
   const [typed, setTyped] = useState("");
-  useEffect(() => {
-    let gone = false;
-    void findLab(code).then((found) => {
-      if (gone || !found.ok) return;
-      setTold((found.value.joinUrls ?? []).map(originOf).filter((origin) => origin !== null));
-    });
-    return () => {
-      gone = true;
-    };
-  }, [code]);
-  const here = location.origin;
-  const best = (isLoopback(here) ? told.find((origin) => !isLoopback(origin)) : null) ?? here;
-  const known = [...new Set([best, ...told, here])];
-  const picked = choice ?? best;
+  const best = joinOrigin(origins, null);
+  const known = [...new Set([best, ...origins.current, location.origin])];
+  const picked = choice === otherAddress ? choice : joinOrigin(origins, choice);
   const written = originOf(typed.includes("://") ? typed : `http://${typed}`);
   return {
     origin: picked === otherAddress ? (written ?? best) : picked,
-    ...{ known, picked, typed },
+    isAutomatic: picked !== choice,
+    known,
+    picked,
+    typed,
     pick: setChoice,
     type: setTyped,
   };

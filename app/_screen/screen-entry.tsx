@@ -2,10 +2,10 @@
 import { useEffect, useState } from "react";
 import { createLabClient } from "@/lib/session/server/lab-client";
 import type { LabClient } from "@/lib/session/view-model";
-import { isLoopback, originOf } from "../_join/join-url";
+import { joinOrigin, useJoinOrigins } from "../_join/join-origins";
+import { originOf } from "../_join/join-url";
 import { later } from "../_kit/later";
 import { MessagePage } from "../_kit/message-page";
-import { findLab } from "../_lab/api";
 import { openOnce } from "../_lab/open-once";
 import { rememberTheme, screenThemeCookie } from "../_theme/theme";
 
@@ -18,23 +18,19 @@ const ScreenPage = later(
 
 const openScreen = openOnce((code) => createLabClient({ code }));
 
-/** The projector's page. The console's link to it says which address students use (`?at=`). */
+/** The projector's page. `?at=` is the join address, if the teacher chose one in the console. */
 export function ScreenEntry({ code }: { readonly code: string }) {
   useThemeKey();
-  const [opened, setOpened] = useState<{ readonly client: LabClient; readonly at: string } | null>(null);
+  const origins = useJoinOrigins(code);
+  const [opened, setOpened] = useState<{ readonly client: LabClient; readonly at: string | null } | null>(
+    null,
+  );
   useEffect(() => {
     const asked = originOf(new URLSearchParams(location.search).get("at"));
-    setOpened({ client: openScreen(code), at: asked ?? location.origin });
-    if (asked !== null || !isLoopback(location.origin)) return;
-    // Opened as localhost without being told better: show an address that a phone can reach.
-    void findLab(code).then((found) => {
-      const reachable = found.ok
-        ? (found.value.joinUrls ?? []).map(originOf).find((origin) => origin !== null && !isLoopback(origin))
-        : null;
-      if (reachable) setOpened({ client: openScreen(code), at: reachable });
-    });
+    setOpened({ client: openScreen(code), at: asked });
   }, [code]);
-  if (opened !== null) return <ScreenPage client={opened.client} code={code} joinOrigin={opened.at} />;
+  if (opened !== null)
+    return <ScreenPage client={opened.client} code={code} joinOrigin={joinOrigin(origins, opened.at)} />;
   return (
     <MessagePage title={`Lab ${code}`}>
       <p role="status">Connecting the screen…</p>

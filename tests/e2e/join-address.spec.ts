@@ -1,0 +1,26 @@
+import { expect, test } from "@playwright/test";
+import { createLab, startLabServer } from "./lab-server";
+
+test("console and projector follow a change of the server's address", async ({ context }) => {
+  const server = await startLabServer();
+  try {
+    const { code, key } = await createLab(server, {});
+    let host = "192.0.2.1";
+    await context.route(`**/api/labs/${code}`, (route) =>
+      route.fulfill({ json: { code, joinUrls: [`http://${host}/lab/${code}`] } }),
+    );
+    for (const path of [`console/${code}#key=${key}`, `screen/${code}`, `screen/${code}?at=http://${host}`]) {
+      const page = await context.newPage();
+      await Promise.all([
+        page.waitForResponse(`**/api/labs/${code}`),
+        page.goto(`http://127.0.0.1:${server.port}/${path}`),
+      ]);
+      await expect(page.locator("body")).toContainText(host);
+    }
+    host = "192.0.2.2";
+    for (const page of context.pages())
+      await expect(page.locator("body")).toContainText(host, { timeout: 30_000 });
+  } finally {
+    await server.close();
+  }
+});

@@ -1,0 +1,38 @@
+import { networkInterfaces } from "node:os";
+import { afterEach, expect, test, vi } from "vitest";
+import { lanAddresses } from "../../server/addresses";
+import { showBanner } from "../../server/banner";
+import { readConfig } from "../../server/config";
+
+vi.mock("node:os");
+afterEach(() => {
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+});
+
+const adapter = (address: string, mac = "3c:22:fb:00:00:01") => [
+  { address, mac, family: "IPv4", internal: false, netmask: "255.255.255.0", cidr: null } as const,
+];
+
+test("Wi-Fi ranks above the virtual adapters of Windows", () => {
+  vi.mocked(networkInterfaces).mockReturnValue({
+    "VirtualBox Host-Only Network": adapter("192.168.56.1"),
+    "VMware Network Adapter VMnet8": adapter("192.168.80.1"),
+    "Ethernet 2": adapter("192.168.57.1", "0a:00:27:00:00:0c"),
+    "Wi-Fi": adapter("10.4.0.9"),
+  });
+  expect(lanAddresses()[0]?.label).toBe("Wi-Fi");
+});
+
+test("the terminal prints one new QR code when the address changes", () => {
+  const config = readConfig({});
+  if (!config.ok) throw new Error(config.error);
+  vi.useFakeTimers();
+  const write = vi.spyOn(process.stdout, "write").mockReturnValue(true);
+  vi.mocked(networkInterfaces).mockReturnValue({ en0: adapter("10.4.0.9") });
+  showBanner(config.value, 3000);
+  vi.mocked(networkInterfaces).mockReturnValue({ en0: adapter("10.5.0.2") });
+  vi.advanceTimersByTime(60_000);
+  expect(write).toHaveBeenCalledTimes(2);
+  expect(write).toHaveBeenLastCalledWith(expect.stringContaining("This code opens http://10.5.0.2:3000"));
+});
