@@ -83,8 +83,9 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
 
   const errorsOf = (code: LabCode) => (error: unknown) => onError(error, code);
 
+  /** Expiry uses the system clock, because `clock.wall()` stops while the computer sleeps. */
   function isOver(lab: Lab): boolean {
-    return lab.state().expiresAtMs <= clock.wall();
+    return lab.state().expiresAtMs <= Date.now();
   }
 
   async function erase(lab: Lab): Promise<void> {
@@ -98,7 +99,7 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
   function sweep(): void {
     for (const lab of labs.values()) if (isOver(lab)) void erase(lab).catch(errorsOf(lab.code));
     for (const [code, endsAtMs] of unreadable) {
-      if (endsAtMs > clock.wall()) continue;
+      if (endsAtMs > Date.now()) continue;
       unreadable.delete(code);
       store.erase(code).catch(errorsOf(code));
     }
@@ -123,7 +124,7 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
       keyHash: hashSecret(key),
       replayTokenHash: hashSecret(replayToken),
       atMs,
-      expiresAtMs: atMs + config.labTtlMs,
+      expiresAtMs: Date.now() + config.labTtlMs,
     };
     await store.append(created.code, [created]);
     const { code } = created;
@@ -150,7 +151,7 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
     } catch (error) {
       onError(error, code);
       const endsAtMs = await store.endOf(code).catch(() => null);
-      unreadable.set(code, endsAtMs ?? clock.wall() + config.labTtlMs);
+      unreadable.set(code, endsAtMs ?? Date.now() + config.labTtlMs);
     }
   }
 
