@@ -1,4 +1,5 @@
 import { type BrowserContext, expect, test } from "@playwright/test";
+import { canBind } from "../loopback";
 import { hasCaddy, hasNginx, startCaddy, startNginx, type TestProxy } from "../server/proxies";
 import { hasRedis, startRedis } from "../server/redis";
 import { createLab, startLabServer } from "./lab-server";
@@ -32,6 +33,11 @@ async function playsDirectly(context: BrowserContext, proxy: TestProxy): Promise
   const lab = await createLab(proxy, { preset: "postgres-async", sites: 2 });
   await meshed(await openClass(context, proxy, lab, 2), "direct");
 }
+
+test.beforeEach(async () => {
+  for (const address of ["127.0.0.2", "127.0.0.3", "127.0.0.5"])
+    test.skip(!(await canBind(address)), `needs a loopback alias: sudo ifconfig lo0 alias ${address}`);
+});
 
 // The server listens for the proxy alone, as the examples say: not at the address that the pages come from.
 const behind = { HOST: "127.0.0.5", TRUST_PROXY: "1" };

@@ -2,6 +2,7 @@ import { createSocket } from "node:dgram";
 import { afterEach, expect, test, vi } from "vitest";
 import { readConfig } from "@/server/config";
 import { iceServersOf, type Stun, startStun, stunHost } from "@/server/stun";
+import { canBind } from "../loopback";
 import { until } from "./harness";
 
 let stun: Stun | null = null;
@@ -83,7 +84,8 @@ test("anything that is no Binding request is met with silence", async () => {
 });
 
 test("a flood from one source is cut off at 500 answers a second, and nobody else pays for it", async () => {
-  stun = await startStun({ port: 0, host: "0.0.0.0" });
+  const otherSource = (await canBind("127.0.0.2")) ? "127.0.0.2" : "::1";
+  stun = await startStun({ port: 0, host: otherSource === "::1" ? "::" : "0.0.0.0" });
   const flood = createSocket("udp4");
   let answers = 0;
   flood.on("message", () => {
@@ -99,7 +101,7 @@ test("a flood from one source is cut off at 500 answers a second, and nobody els
     if (i % 20 === 19) await new Promise((resolve) => setTimeout(resolve, 1));
   }
   // Datagrams are handled in order, so when another source is answered the flood has been handled.
-  await ask("127.0.0.2", [bindingRequest()]);
+  await ask(otherSource, [bindingRequest()]);
   clock.mockRestore();
   await until("it has all its answers", () => answers >= 500);
   await new Promise<void>((resolve) => flood.close(() => resolve()));
