@@ -18,7 +18,7 @@ export function showBanner(config: Config, port: number): void {
 }
 
 /** What the terminal shows once the lab can be opened: every address, and a QR code of the likeliest. */
-function bannerText({ host, publicUrl, warnings }: Config, port: number): string {
+export function bannerText({ host, publicUrl, warnings }: Config, port: number): string {
   const local = `http://localhost:${port}`;
   const lan = isEverywhere(host) ? lanAddresses() : [];
   const network = lan.map(({ address, label }) => `http://${address}:${port}   (${label})`);

@@ -1,7 +1,7 @@
 import { closeSync, existsSync, openSync, readFileSync, readSync, statSync, writeFileSync } from "node:fs";
 import { pathOf } from "./command-line";
 
-/** How the simulator's own files begin. Downloads from a live lab do not match: they cannot be regenerated. */
+/** How the simulator's own files begin. A live lab's trace does not match: it cannot be regenerated. */
 const signatures = {
   report: /^\{"scenario":"(?:[^"\\]|\\.)*","seed":\d+,"config":/,
   trace: /^\{"v":"faultline-trace\/1","lab":null,/,

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { bannerText } from "../../server/banner";
 import { judgeIceServers, readConfig } from "../../server/config";
-import { bannerText } from "../../server/serve";
 
 const proof = { username: "class", credential: "north" };
 const refusalOf = (entry: unknown) => judgeIceServers("ICE_SERVERS", [entry]).refused.join();
