@@ -22,6 +22,25 @@ test("the join link leads back to the same city and disk after every tab was clo
     await until(tab, "has every write", ({ keys }) => tabs.every(({ site }) => site in keys));
 });
 
+test("a new tab does not take the seat of a live tab that has lost its connection", async ({
+  context,
+  server,
+}) => {
+  const lab = await createLab(server, { lesson: "hands-on" });
+  const first = await openSeat(context, lab.seatUrl);
+  const cdp = await context.newCDPSession(first.page);
+  await cdp.send("Network.enable");
+  await server.kill();
+  await cdp.send("Network.emulateNetworkConditions", {
+    offline: true,
+    latency: 0,
+    downloadThroughput: -1,
+    uploadThroughput: -1,
+  });
+  await server.start();
+  expect((await openSeat(context, lab.seatUrl)).site).not.toBe(first.site);
+});
+
 test("a single server that stays closed is not said to be back until it is", async ({
   context,
   page: projector,

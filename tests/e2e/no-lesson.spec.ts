@@ -47,8 +47,8 @@ test("without a lesson the wall shows the way in until something breaks, and the
 
   const status = console.getByRole("status");
   await console.getByRole("button", { name: "Heal everything" }).click();
-  await expect(status).toContainText("Mumbai stays down: its tab is closed.");
+  await expect(status).toContainText("Mumbai is still unreachable: its tab is closed or offline.");
   // What was said of the last deed is no longer how things stand.
   await tabs.at(-1)?.page.close({ runBeforeUnload: false });
-  await expect(status).toContainText("Virginia is down.");
+  await expect(status).toContainText("Virginia is unreachable.");
 });

@@ -59,7 +59,7 @@ test("the README's first lesson goes as the README says", { tag: "@long" }, asyn
 
   async function beginAct(title: string): Promise<void> {
     await page.bringToFront();
-    await pressNext(page);
+    await pressNext(page, "PageDown");
     await expect(page.getByRole("region", { name: "Now" }).getByRole("heading")).toContainText(title);
     for (const tab of tabs) await expect(tab.getByText("What do you say?")).toBeVisible();
     await pressed(page, 3);

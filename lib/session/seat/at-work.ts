@@ -9,6 +9,7 @@ import { createSeatConnection, type SeatConnection } from "../server/seat-connec
 import { followUpgrade } from "../server/upgrade";
 import type { RunningSeat, Seat } from "../view-model";
 import { createSeatInPlace, type SeatInPlace, type SeatInPlaceOptions } from "./in-place";
+import { announceSeat } from "./live-tabs";
 import { createMissedActs, type MissedActs, type UnsettledStore } from "./missed-acts";
 import { createSeatNews, type SeatNews } from "./news";
 import type { PageHost } from "./page-host";
@@ -77,6 +78,7 @@ export function createSeatAtWork(
   let here = goTo(claim.place);
   const face = createSeatFace({ claim, freshSeat, news, connection, missedActs, here: () => here, onChange });
   const stopReports = every(connection.timing, reportEveryMs, face.report);
+  const stopAnnouncing = announceSeat(claim.seatId);
   connection.open();
 
   function goTo(place: Place): SeatInPlace {
@@ -139,6 +141,7 @@ export function createSeatAtWork(
       left = true;
       here.leave();
       stopReports();
+      stopAnnouncing();
       connection.close();
     },
   };

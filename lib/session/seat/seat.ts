@@ -8,6 +8,7 @@ import { createPacedStore } from "../paced-store";
 import type { OverReason } from "../server/connection";
 import type { Seat, SeatOptions, SeatView } from "../view-model";
 import { createSeatAtWork, type SeatAtWork } from "./at-work";
+import { withoutLiveTab } from "./live-tabs";
 import { isNews } from "./view";
 
 /** A claim that could not be made is tried again after this. */
@@ -50,7 +51,9 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
     for (;;) {
       const old = wanted === null ? null : await vault.find(wanted);
       const isPlainLink = wanted === null && wish.site === undefined;
-      const held = isPlainLink ? (await vault.all()).filter((seat) => seat.code === code) : [];
+      const held = isPlainLink
+        ? await withoutLiveTab((await vault.all()).filter((seat) => seat.code === code))
+        : [];
       const claimed = await claimSeat({ code, old: old?.code === code ? old : null, held, wish });
       if (closed) return;
       if (claimed.ok) {
