@@ -1,9 +1,9 @@
 "use client";
-import { presetWords } from "@/lib/lesson/system-words";
 import { ruleFacts } from "@/lib/merge/rules/facts";
 import type { SeatPod } from "@/lib/protocol/lab/seat-picture";
 import { voiceOf } from "@/lib/scenario/presets/voices";
 import type { RunningSeat } from "@/lib/session/view-model";
+import { later } from "../../_kit/later";
 import type { SiteState } from "../../_site/site-state";
 import { Me } from "../me";
 
@@ -59,6 +59,9 @@ export function InItsWords({ view: { ops, podPicture } }: { readonly view: Runni
   );
 }
 
+/** Every seat preloads Details, so the catalogue of presets is left until somebody opens them. */
+const PresetName = later(async () => (await import("./preset-name")).PresetName, "see the docs");
+
 /** Which system this pod is a miniature of; another tab tells more. */
 export function ClusterLine({ pod }: { readonly pod: SeatPod }) {
   return (
@@ -74,7 +77,7 @@ export function ClusterLine({ pod }: { readonly pod: SeatPod }) {
             target="_blank"
             rel="noopener"
           >
-            {presetWords(pod.preset)}
+            <PresetName preset={pod.preset} />
           </a>
           .
         </>

@@ -5,13 +5,20 @@ import type { Seat, SiteSeat } from "@/lib/session/view-model";
 import { OperationForm } from "../../_keys/operation-form";
 import { OperationLog, OperationResult } from "../../_keys/operation-log";
 import { seconds } from "../../_kit/format";
+import { later } from "../../_kit/later";
 import { FoldedSection } from "../../_kit/section";
 import { VersionsKept } from "../../_merge/versions-kept";
 import { SharedPage } from "../../_page/shared-page";
 import { linkWords, viaWords } from "../../_site/in-words";
 import type { NameOf } from "../../_site/names";
-import { Feed } from "../../_timeline/feed";
+
 import { ClusterLine } from "./details-frame";
+
+/** Not preloaded, since it needs the catalogue of presets. */
+const Feed = later(
+  async () => (await import("../../_timeline/feed")).Feed,
+  <p>Waiting for the lab server…</p>,
+);
 
 /** What of a city is needed less often: on a phone a list of titles. */
 export function Further({
