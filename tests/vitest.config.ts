@@ -12,7 +12,8 @@ const integration = [
 /** These run in real time, and wait more than they compute. */
 const realTime = ["tests/{server,contract,unit/session}/**/*.test.ts", "tests/unit/net/page.test.ts"];
 const failover = "tests/server/failover.test.ts";
-const mocked = "tests/sim/rules.test.ts";
+/** These replace modules, so they cannot share them with other files. */
+const mocked = ["tests/sim/rules.test.ts", "tests/server/banner.test.ts"];
 const corpus = "tests/unit/corpus.test.ts";
 
 function inNode(
@@ -48,9 +49,9 @@ export default defineConfig({
         exclude: [...realTime, corpus],
         env: { FAULTLINE_SEEDS: process.env.FAULTLINE_SEEDS ?? "10" },
       }),
-      inNode("server", { include: realTime, exclude: [...integration, failover] }),
-      inNode("sim", { include: ["tests/{property,sim}/**/*.test.ts", corpus], exclude: [mocked] }),
-      inNode("mocked", { include: [mocked], isolate: true }),
+      inNode("server", { include: realTime, exclude: [...integration, ...mocked, failover] }),
+      inNode("sim", { include: ["tests/{property,sim}/**/*.test.ts", corpus], exclude: mocked }),
+      inNode("mocked", { include: mocked, isolate: true }),
       inNode("integration", { include: integration }),
       inNode("failover", { include: [failover] }),
       {

@@ -73,9 +73,13 @@ export function besideInside(): Plugin {
   return besideTheCode((path, names) => {
     if (!path.endsWith(".ts")) return `new URL("about:blank")`;
     const name = `program${names.length}`;
-    names.push(`import ${name} from ${JSON.stringify(`program:${path}`)};`);
+    names.push(workerImport(name, path));
     return `URL.createObjectURL(new Blob([${name}], { type: "text/javascript" }))`;
   });
+}
+
+export function workerImport(name: string, path: string): string {
+  return `import ${name} from ${JSON.stringify(`program:${path}`)};`;
 }
 
 function besideTheCode(write: (path: string, imports: string[]) => string): Plugin {

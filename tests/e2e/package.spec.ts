@@ -46,6 +46,14 @@ test("in an empty folder npx starts the packed lab, and a class writes in it", a
   await startAndWrite(context, `./${packed}`);
 });
 
+test("the package simulates a scenario and checks its trace", () => {
+  const faultline = (...args: string[]) =>
+    spawnSync("npx", ["--yes", `./${packed}`, ...args], { cwd: folder, env, encoding: "utf8" });
+  const simulated = faultline("sim", "--scenario", "write-that-vanished", "--trace", "run.jsonl");
+  expect(JSON.parse(simulated.stdout).metrics.lostWrites).toBeGreaterThan(0);
+  expect(faultline("check", "run.jsonl").stdout).toContain('"verdict":');
+});
+
 test("from the address of a repository npx builds the same lab, and a class writes in it @long", async ({
   context,
 }) => {
