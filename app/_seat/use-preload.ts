@@ -1,7 +1,7 @@
 import { useEffect } from "react";
 
 /** Joining comes first: a whole class shares one access point. */
-export const preloadAfterMs = 2_000;
+const preloadAfterMs = 2_000;
 
 /** Fetches a lazy component soon after the seat has joined, so that it still opens once the phone is offline. */
 export function usePreload({ preload }: { readonly preload: () => void }): void {

@@ -1,5 +1,5 @@
 import { type BrowserContext, expect, type Page } from "@playwright/test";
-import { preloadAfterMs } from "../../app/_seat/use-preload";
+
 import { createLab, type LabServer } from "./lab-server";
 import { test } from "./story";
 import { openSeat, putUntilOk } from "./tabs";
@@ -19,22 +19,18 @@ async function scriptsOn(page: Page): Promise<ReadonlyMap<string, number>> {
 
 const kilobytesOf = (sizes: Iterable<number>) => [...sizes].reduce((sum, size) => sum + size, 0) / 1024;
 
-/** Everything a seat downloads up to its first write: HTML, styles, fonts and scripts, but not the later preload. */
+/** Everything a seat downloads up to its first write: HTML, styles, fonts and scripts. The preload fits the budget too. */
 async function weightOfSeat(context: BrowserContext, server: LabServer, preset: string): Promise<number> {
   const lab = await createLab(server, { preset, sites: 1 });
   const seat = await openSeat(context, `${server.origin}/lab/${lab.code}`);
   await putUntilOk(seat, "seat", "A1");
-  const sizes = await seat.page.evaluate(async (afterMs) => {
+  const sizes = await seat.page.evaluate(async () => {
     await document.fonts.ready;
     const entries = ["navigation", "resource"].flatMap((type) =>
       performance.getEntriesByType(type),
     ) as PerformanceResourceTiming[];
-    // On a busy machine the preload can start before the write is acknowledged.
-    const joinedMs = entries.find(({ name }) => name.endsWith("/seats"))?.responseEnd ?? Number.NaN;
-    return entries
-      .filter(({ startTime }) => startTime < joinedMs + afterMs)
-      .map(({ encodedBodySize }) => encodedBodySize);
-  }, preloadAfterMs);
+    return entries.map(({ encodedBodySize }) => encodedBodySize);
+  });
   await seat.page.close();
   return kilobytesOf(sizes);
 }
