@@ -1,5 +1,6 @@
 "use client";
-import { type FormEvent, useEffect, useRef, useState } from "react";
+import { type FormEvent, useRef, useState } from "react";
+import { useHydrated } from "../_kit/use-hydrated";
 import { findLab } from "../_lab/api";
 import { codeProblem, tidyCode } from "./join-url";
 
@@ -8,8 +9,7 @@ export function JoinForm() {
   // Uncontrolled, so that a code typed before hydration is kept.
   const input = useRef<HTMLInputElement>(null);
   // Submitting before hydration would reload the page and lose the code.
-  const [isHydrated, setHydrated] = useState(false);
-  useEffect(() => setHydrated(true), []);
+  const isHydrated = useHydrated();
   const [problem, setProblem] = useState<string | null>(null);
   const [busy, setBusy] = useState(false);
 

@@ -3,6 +3,7 @@ import { type ReactNode, useState } from "react";
 import type { Lesson } from "@/lib/lesson/schema";
 import { Button } from "../_kit/button";
 import { TextField } from "../_kit/field";
+import { useHydrated } from "../_kit/use-hydrated";
 import { createLab, type LabWish } from "../_lab/api";
 
 /** Starts a lesson: makes its lab and goes to the console. What it looks like is the page's to say. */
@@ -59,6 +60,7 @@ export function useCreateLab(): CreatingLab {
   const [asksKey, setAsksKey] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
+  const isHydrated = useHydrated();
 
   async function create(wish: LabWish): Promise<void> {
     setBusy(true);
@@ -87,5 +89,5 @@ export function useCreateLab(): CreatingLab {
       onChange={(event) => setServerKey(event.target.value)}
     />
   );
-  return { isBusy, create, problem, keyField };
+  return { isBusy: isBusy || !isHydrated, create, problem, keyField };
 }
