@@ -9,7 +9,12 @@ import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { constants, setPriority } from "node:os";
 
 /** Arguments for Node itself: the shims in `node_modules/.bin` cannot be spawned on Windows. */
-type Step = { readonly name: string; readonly args: readonly string[]; readonly inBackground?: boolean };
+type Step = {
+  readonly name: string;
+  readonly args: readonly string[];
+  readonly inBackground?: boolean;
+  readonly alone?: boolean;
+};
 type Outcome = { readonly name: string; readonly status: "passed" | "failed" | "skipped" };
 
 const reportOf = (name: string) => `${process.cwd()}/test-results/${name}.xml`;
@@ -57,7 +62,7 @@ const suites: Readonly<Record<string, readonly Step[]>> = {
   integration: [vitest(["integration", "browser"], "--maxWorkers=3"), vitest(["failover"])],
   e2e: [build, playwright(["windows", "stories"])],
   // A lesson with eight pages needs the machine to itself.
-  long: [build, playwright(["long", "long in windows"], "--workers=1")],
+  long: [build, { ...playwright(["long", "long in windows"], "--workers=1"), alone: true }],
 };
 
 async function run({ name, args, inBackground }: Step): Promise<readonly Outcome[]> {
@@ -92,6 +97,7 @@ if (names.length === 0 || !names.every((name) => Object.hasOwn(suites, name))) {
 mkdirSync("test-results", { recursive: true });
 const running: Promise<readonly Outcome[]>[] = [];
 for (const step of new Set(names.flatMap((name) => suites[name] ?? []))) {
+  if (step.alone) await Promise.all(running);
   running.push(run(step));
   if (!step.inBackground) await running.at(-1);
 }

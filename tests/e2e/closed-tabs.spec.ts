@@ -74,9 +74,11 @@ test("a primary that closes early is the only one to fail, and projector, phone 
   const lab = await createLab(server, { lesson: "taster" });
   const tabs = await openClass(context, server, lab, 3);
   await projector.goto(`${server.origin}/screen/${lab.code}`);
-  await command(server, lab, { do: "act", id: "leader-dies", step: "break" });
+  await command(server, lab, { do: "act", id: "leader-dies" });
   const primary = await primaryOf(tabs);
   await putUntilOk(primary, "x", 1);
+  for (const tab of tabs) await until(tab, "has the first write", ({ keys }) => keys.x === 1);
+  await command(server, lab, { do: "next" });
   await command(server, lab, { do: "traffic", ratePerSec: 30 });
   await command(server, lab, { do: "next" });
   await until(primary, "is cut off", ({ links }) => links.every(({ status }) => status === "cut"));

@@ -47,7 +47,9 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
     for (const phone of phones) await phone.page().getByRole("button", { name: /^B:/ }).click();
     await expect(projector.getByText("4of 4 have answered")).toBeVisible();
     await command(server, lab, { do: "next" });
+    await command(server, lab, { do: "stop" });
     for (const phone of phones) await vote(phone, 3);
+    await command(server, lab, { do: "go" });
   }
 
   await test.step("the primary closes its tab", async () => {
@@ -88,6 +90,8 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
       real.goOffline();
       await expect(projector.getByText("1 of 2")).toBeVisible();
       await helped.page().getByRole("button", { name: "Disconnect me instead" }).click();
+      // However slow the machine, nobody is asked to reconnect before all have voted.
+      await command(server, lab, { do: "stop" });
       for (const [phone, times] of [
         [real, 7],
         [helped, 4],
@@ -99,6 +103,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
       await vote(online, 5);
       await openDetails({ page: real.page() });
       await real.page().getByRole("button", { name: "Close" }).click();
+      await command(server, lab, { do: "go" });
       await expect(headline(projector)).toHaveText("Are you offline? Reconnect now.");
       real.goOnline();
       await helped.page().getByRole("button", { name: "Reconnect me" }).click();

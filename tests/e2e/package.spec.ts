@@ -26,6 +26,9 @@ let folder: string;
 /** As for somebody who never installed a thing; what npm has downloaded already need not come again. */
 let env: NodeJS.ProcessEnv;
 
+// Each installation unpacks Next.js.
+test.describe.configure({ timeout: 600_000 });
+
 test.beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), "faultline-package-"));
   for (const name of ["tmp", "cache"]) mkdirSync(join(folder, name));
