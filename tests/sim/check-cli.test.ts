@@ -53,6 +53,10 @@ const mutex = (second: string) => {
   });
 };
 
+/** One client's operations, one after the other. */
+const serial = (...ops: readonly string[]) =>
+  ops.flatMap((op) => ["invoke", "ok"].map((type) => `{:process 0 :type :${type} :f ${op}}`)).join("\n");
+
 describe("recorded histories on the command line", () => {
   test("a trace and its report tell the same stale read, one verdict a line, and the status says so", async () => {
     if (!staleReplica.ok) throw new Error("the scenario is well formed");
@@ -164,6 +168,28 @@ describe("recorded histories on the command line", () => {
       status: 3,
       lines: [{ verdict: "no-evidence" }],
     });
+  });
+
+  test("a stale transaction is serializable but not strictly, and exits with 0", async () => {
+    const history = serial(":txn :value [[:append 4 9]]", ":txn :value [[:r 4 []]]");
+    const { status, lines } = await check(file("stale.edn", history));
+    expect({ status, lines }).toMatchObject({ status: 0, lines: [{ verdict: "holds", witness: null }] });
+    expect(lines[0]?.text).toMatch(
+      /^Serializable\..*not strictly serializable.*finished before line \d began/,
+    );
+  });
+
+  test("a lost update names the isolation level that was tested", async () => {
+    const history = serial(...[5, 6].map((value) => `:txn :value [[:r 4 nil] [:w 4 ${value}]]`));
+    const { status, lines } = await check(file("lost.edn", history));
+    expect(status).toBe(1);
+    expect(lines[0]?.text).toContain("Not serializable (weaker isolation levels were not tested).");
+  });
+
+  test("a witness tells a string from a number", async () => {
+    const { status, lines } = await check(file("types.edn", serial(":write :value 5", ':read :value "5"')));
+    expect(status).toBe(1);
+    expect(lines[0]?.text).toMatch(/^read "5" .* write 5 .* different type/);
   });
 
   test("a file that is not there is bad input", async () => {

@@ -69,6 +69,13 @@ function thinAir(history: ForeignHistory, ops: readonly ForeignOp[]): Contradict
   const refused = history.ops.find(
     (op) => op.status === "fail" && op.key === finder.key && makes({ ...op, status: "ok" }) === needs(finder),
   );
+  const unquoted = (token: string | null) => token?.replaceAll('"', "");
+  const similar = ops.find((op) => unquoted(makes(op)) === unquoted(needs(finder)));
+  if (refused === undefined && similar !== undefined)
+    return contradiction(
+      [similar.id, finder.id],
+      `${told(finder)}: nobody wrote that value; the value of ${told(similar)} has a different type.`,
+    );
   return refused === undefined
     ? contradiction([finder.id], `${told(finder)}: nobody wrote that value.`)
     : contradiction(

@@ -45,7 +45,7 @@ export type ForeignOp = TimedOp & {
 /** How an operation reads in a sentence: `read b 5 (line 3)`. */
 export function told({ id, f, key, in: given, out, status, place }: ForeignOp): string {
   const value = (f === "read" || f === "get" || f === "dequeue") && status === "ok" ? out : given;
-  const shown = value === null ? "" : typeof value === "string" ? value : canonicalJson(value);
+  const shown = value === null ? "" : canonicalJson(value);
   const words = [f, key, shown.length > 40 ? `${shown.slice(0, 40)}…` : shown];
   return `${words.filter((word) => word !== "").join(" ")} (${place ?? id})`;
 }

@@ -10,6 +10,7 @@ In a clone: npm -s run check -- FILE…
 
 Checks recorded histories: a Faultline trace or report, a Jepsen history (EDN or JSON), and other formats.
 Prints one verdict a line: {file, history?, model, check, verdict, witness, text, steps, ms}.
+Transactions are tested for serializability; the text also says whether they are strictly serializable.
 Exit status: 0 all well, 1 a history is violated, 2 bad input, 3 none is violated, and one was not settled:
 its search ended without an answer, or it shows nothing.
 `;

@@ -51,8 +51,9 @@ const writes: ReadonlySet<string> = new Set(["put", "write", "w"]);
 /** An operation in a few words, whatever its history calls it. */
 export function seenWords(f: string, key: string, given: Json, answer: Json): string {
   const verb = reads.has(f) ? "reads" : writes.has(f) ? "writes" : f;
-  const value = reads.has(f) ? (answer ?? "nothing") : given;
-  const shown = value === null ? "" : typeof value === "string" ? value : canonicalJson(value);
+  const value = reads.has(f) ? answer : given;
+  const absent = reads.has(f) ? "nothing" : "";
+  const shown = value === null ? absent : canonicalJson(value);
   return [verb, key, shown].filter((part) => part !== "").join(" ");
 }
 

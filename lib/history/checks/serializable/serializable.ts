@@ -3,7 +3,8 @@ import { type Finding, holds, noEvidence, unknown, violated } from "../finding";
 import { type ForeignOp, type Model, placeOf } from "../model";
 import { searchOrder } from "../wgl";
 import { orderByLists, type WriterOf } from "./lists";
-import { createOrder } from "./order";
+import { createOrder, type Order } from "./order";
+import { realTimeOrder } from "./real-time";
 import { orderByValues } from "./registers";
 import { type Absurdity, goThrough, stepsOf, type Transaction, transactionOf } from "./transaction";
 
@@ -13,8 +14,30 @@ const searchMost = 1_000_000;
 /**
  * Serializability (Adya; for recorded histories Kingsbury & Alvaro, Elle): some order of the transactions, one after
  * the other, explains every read. Reads show who came before whom; a cycle in that is the proof that there is none.
+ * The verdict is about serializability alone; the text also says whether the history is strictly serializable.
  */
 export function checkSerializable(ops: readonly ForeignOp[], budget: number): Finding {
+  const finding = findSerialOrder(ops, budget);
+  return { ...finding, text: `${headlines[finding.verdict]} ${finding.text}` };
+}
+
+const headlines: Readonly<Record<Finding["verdict"], string>> = {
+  holds: "Serializable.",
+  violated: "Not serializable (weaker isolation levels were not tested).",
+  unknown: "Serializability is undecided.",
+  "no-evidence": "Serializability could not be tested.",
+};
+const explained = "One order of the transactions explains every read.";
+const alsoStrict = "It is also strictly serializable.";
+
+function strictness({ verdict, text }: Finding): string {
+  if (verdict === "holds") return alsoStrict;
+  if (verdict === "violated")
+    return `But it is not strictly serializable: no such order respects real time. ${text}`;
+  return "Whether it is strictly serializable is undecided.";
+}
+
+function findSerialOrder(ops: readonly ForeignOp[], budget: number): Finding {
   const isLists = ops.some(({ in: asked }) => stepsOf(asked)?.some(({ f }) => f === "append"));
   const given = ops.map((op) => transactionOf(op, isLists));
   const has = (f: string) => given.some(({ steps }) => steps.some((step) => step.f === f));
@@ -33,16 +56,24 @@ export function checkSerializable(ops: readonly ForeignOp[], budget: number): Fi
       : searchSerialOrder(given, writers, Math.min(budget, searchMost));
   const sources = sourcesOf(given, writers);
   if ("text" in sources) return absurdity(sources, given.length);
-  const { all, writerOf } = sources;
-  const order = createOrder(all.length);
+  const found = extendOrder(createOrder(sources.all.length), sources, isLists, budget);
+  if (found.verdict !== "holds") return found;
+  const strict = extendOrder(realTimeOrder(sources.all), sources, isLists, budget);
+  return holds(`${found.text} ${strictness(strict)}`, found.steps + strict.steps);
+}
+
+type Sources = { readonly all: readonly Transaction[]; readonly writerOf: WriterOf };
+
+/** Adds the dependencies that the reads show to an order, and looks for a cycle. */
+function extendOrder(order: Order, { all, writerOf }: Sources, isLists: boolean, budget: number): Finding {
   const absurd = isLists ? orderByLists(all, writerOf, order) : null;
-  if (absurd !== null) return absurdity(absurd, given.length);
+  if (absurd !== null) return absurdity(absurd, all.length);
   const end = isLists ? null : orderByValues(all, writerOf, order, budget);
   const steps = all.length + order.size();
   if (end === "open")
     return unknown("all", "Neither an order that explains every read was found nor a cycle.", steps);
   const cycle = end === "explained" ? [] : order.cycle();
-  if (cycle.length === 0) return holds("One order of the transactions explains every read.", steps);
+  if (cycle.length === 0) return holds(explained, steps);
   const opAt = (at: number) => (all[at] as Transaction).op;
   const links = cycle.map(({ from, to, why }) => ({ from: opAt(from).id, to: opAt(to).id, why }));
   const told = cycle.map(
@@ -94,7 +125,7 @@ function writersOf(given: readonly Transaction[]): ReadonlyMap<string, Transacti
 function sourcesOf(
   given: readonly Transaction[],
   writers: ReadonlyMap<string, Transaction>,
-): Absurdity | { readonly all: readonly Transaction[]; readonly writerOf: WriterOf } {
+): Absurdity | Sources {
   const isSeen = new Set<Transaction>();
   for (const reader of given.filter(({ op }) => op.status === "ok")) {
     for (const { f, key, versions } of reader.steps) {
@@ -143,7 +174,7 @@ function searchSerialOrder(given: readonly Transaction[], why: string, budget: n
   for (const start of starts) {
     const end = searchOrder(timed, registersFrom(start), budget);
     steps += end.steps;
-    if (end.verdict === "holds") return holds("One order of the transactions explains every read.", steps);
+    if (end.verdict === "holds") return holds(`${explained} ${alsoStrict}`, steps);
   }
   return unknown("all", why, steps);
 }

@@ -22,13 +22,14 @@ function done(
 }
 
 /** True when some order of the transactions explains every read, by trying all; who got no answer may be left out. */
-function isSerializable(left: readonly ForeignOp[], state: State = {}): boolean {
+function isSerializable(left: readonly ForeignOp[], isStrict = false, state: State = {}): boolean {
   if (left.every(({ status }) => status === "info")) return true;
   return left.some((op) => {
+    if (isStrict && left.some((other) => other.ret < op.call)) return false;
     const next = done(state, op.out as unknown as readonly Step[]);
     if (op.status === "ok" && canonicalJson(next.steps) !== canonicalJson(op.out)) return false;
     const rest = left.filter((other) => other !== op);
-    return isSerializable(rest, next.state);
+    return isSerializable(rest, isStrict, next.state);
   });
 }
 
@@ -66,6 +67,23 @@ function historyOf(
 }
 
 for (const write of ["append", "w"]) {
+  test(`overlapping transactions that ${write} are called strictly serializable only if they are`, () => {
+    const seen = new Set<boolean>();
+    const durations = fc.array(fc.nat(2), { minLength: 6, maxLength: 6 });
+    fc.assert(
+      fc.property(fc.array(draft, { minLength: 2, maxLength: 6 }), durations, (drafts, took) => {
+        const ops = historyOf(drafts, write).map((op, i) => ({ ...op, ret: op.ret + (took[i] ?? 0) }));
+        const { verdict, text } = checkSerializable(ops, 1e6);
+        if (verdict !== "holds") return;
+        const isStrict = isSerializable(ops, true);
+        seen.add(isStrict);
+        expect(text).toContain(`${isStrict ? "also" : "not"} strictly serializable`);
+      }),
+      { numRuns: 1000, seed: 21 },
+    );
+    expect(seen.size).toBe(2);
+  });
+
   test(`transactions that ${write} get the verdict of trying every order`, () => {
     const verdicts: Record<string, number> = {};
     fc.assert(
