@@ -11,6 +11,7 @@ import { later } from "../_kit/later";
 import { useWide } from "../_kit/use-size";
 import { AccidentMarks } from "./accident-marks";
 import { Answers } from "./answers";
+import { ConsoleOutput } from "./console-output";
 import { ForkAndJoin, StoryRows } from "./fork-and-join";
 import type { Judged } from "./judge-worker";
 import { madeOf, type Shown, useJudging } from "./use-judging";
@@ -119,6 +120,7 @@ export function Bench({ exercise, code, onCode, corner, aside, onNext, onTried }
           <Answers exercise={exercise} code={code} onChange={change} />
         </>
       )}
+      {current?.output !== undefined && <ConsoleOutput lines={current.output} />}
       {merges.length > 1 && <MergeSteps count={merges.length} at={step} onGo={setMerge} />}
       <Told played={shown.played} />
       <footer className="mt-auto flex items-end gap-x-8 gap-y-3 max-lg:sticky max-lg:bottom-0 max-lg:flex-col max-lg:items-stretch max-lg:bg-canvas max-lg:py-3">

@@ -1,4 +1,4 @@
-import type { Json } from "../kernel/json";
+import { canonicalJson, type Json } from "../kernel/json";
 import type { SiteId } from "../protocol/ids";
 import type { WriteOperation } from "../protocol/operation";
 import { cityOf, listOf } from "../protocol/words";
@@ -60,6 +60,23 @@ const brought = (op: WriteOperation): Json => ("value" in op ? op.value : null);
 const fieldOf = (op: WriteOperation) => (op.f === "patch" ? op.field : "");
 const numberIn = (value: Json | undefined) => (typeof value === "number" ? value : 0);
 
+/** Reports the first value that neither the initial writes nor a client's brought. */
+function invented(values: readonly Json[], { start }: People, deeds: readonly Deed[]): string | null {
+  const written = new Set([...start, ...deeds.map(({ op }) => op)].flatMap(partsOf).map(canonicalJson));
+  const extra = values.map(canonicalJson).find((value) => !written.has(value));
+  return extra === undefined ? null : `The result contains ${extra}, which nobody wrote.`;
+}
+
+/** What a write adds. A client puts a whole list, but is the author of only its last item. */
+function partsOf(op: WriteOperation): readonly Json[] {
+  if (op.f === "patch") return [{ [op.field]: op.value }];
+  if (op.f === "remove") return [];
+  const value = brought(op);
+  return Array.isArray(value) ? value.slice(-1) : [value];
+}
+const entriesIn = (record: Json): readonly Json[] =>
+  Object.entries(fieldsIn(record)).map(([field, value]) => ({ [field]: value ?? null }));
+
 const trip: People = {
   begins: "The list says: sea.",
   start: [{ f: "add", key, value: "sea" }],
@@ -70,7 +87,9 @@ const trip: People = {
     const lost = deeds.find(({ op }) => !list.includes(brought(op)));
     if (lost !== undefined)
       return `${cityOf(lost.city)}’s wish, the ${brought(lost.op)}, is not on the list.`;
-    return list.includes("sea") ? null : "The sea was on the list from the start, and is gone.";
+    return list.includes("sea")
+      ? invented(list, trip, deeds)
+      : "The sea was on the list from the start, and is gone.";
   },
 };
 
@@ -100,7 +119,8 @@ const auction: People = {
     const most = Math.max(10, ...bids.map(({ amount }) => amount));
     const best = bids.filter(({ amount }) => amount === most).map(({ city }) => city);
     const { by, amount } = fieldsIn(end);
-    if (amount === most && (best.length === 0 ? by === "nobody" : best.includes(by as SiteId))) return null;
+    if (amount === most && (best.length === 0 ? by === "nobody" : best.includes(by as SiteId)))
+      return invented([end], auction, deeds);
     const leader = typeof by === "string" && by !== "nobody" ? cityOf(by as SiteId) : "nobody";
     return `${listOf(best.map(cityOf))} bid ${most}, but the page says: ${leader}, ${numberIn(amount)}.`;
   },
@@ -127,7 +147,7 @@ const party: People = {
     for (const { op } of deeds) last.set(fieldOf(op), brought(op));
     const plan = fieldsIn(end);
     const missed = [...last].find(([city, food]) => plan[city] !== food);
-    if (missed === undefined) return null;
+    if (missed === undefined) return invented(entriesIn(end), party, deeds);
     const [city, food] = missed;
     return `${cityOf(city as SiteId)} brings ${food}, but the plan says ${plan[city] ?? "nothing of it"}.`;
   },
@@ -158,7 +178,9 @@ const cart: People = {
       return `${cityOf(lost.city)} put the ${thing} in and nobody took the ${thing} out, but the cart has no ${thing}.`;
     }
     const gone = ["milk", "bread", "eggs"].find(isMissing);
-    return gone === undefined ? null : `Nobody took the ${gone} out, but the cart has no ${gone}.`;
+    return gone === undefined
+      ? invented(inCart, cart, deeds)
+      : `Nobody took the ${gone} out, but the cart has no ${gone}.`;
   },
 };
 
@@ -185,7 +207,7 @@ const chat: People = {
       if (ids.indexOf(above) > ids.indexOf(own))
         return `“${own}” answers “${above}”, and now stands above it.`;
     }
-    return null;
+    return ids.includes("Hello") ? invented(listIn(end), chat, deeds) : "The message “Hello” is gone.";
   },
 };
 
@@ -214,7 +236,7 @@ const vote: People = {
       last.set(phone, Math.max(last.get(phone) ?? 0, n));
     }
     const missed = [...last].find(([phone, n]) => voteOf(end, phone) !== n);
-    if (missed === undefined) return null;
+    if (missed === undefined) return invented(entriesIn(end), vote, deeds);
     const [phone, n] = missed;
     const shown = voteOf(end, phone);
     return `The last vote of the ${phone} was number ${n}, and ${shown === 0 ? "none of its votes counts" : `its vote number ${shown} counts`}.`;

@@ -43,19 +43,28 @@ export type Merge = {
   readonly args: MergeCall["args"];
   readonly result: Json;
   readonly fault: Fault | null;
+  /** Console output; absent if there was none. */
+  readonly output?: readonly string[];
   readonly didA: readonly string[];
   readonly didB: readonly string[];
 };
 
 function mergeOf(people: People, call: MergeCall, deeds: ReadonlyMap<OpId, Deed>): Merge {
-  const { args, result, onlyA, onlyB } = call;
+  const { args, result, output, onlyA, onlyB } = call;
   const done = (writes: MergeCall["onlyA"]) =>
     writes.flatMap(({ opId }) => {
       const deed = deeds.get(opId);
       return deed === undefined ? [] : [`${cityOf(deed.city)} ${people.does(deed.op)}`];
     });
   const [value, fault] = result.ok ? [(result.value?.value ?? null) as Json, null] : [null, result.error];
-  return { args, result: value, fault, didA: done(onlyA), didB: done(onlyB) };
+  return {
+    args,
+    result: value,
+    fault,
+    didA: done(onlyA),
+    didB: done(onlyB),
+    ...(output.length > 0 && { output }),
+  };
 }
 
 type Noted = Deed & { readonly atMs: number; isSaved: boolean };

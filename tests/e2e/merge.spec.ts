@@ -49,13 +49,15 @@ test("a function that never ends costs a sentence, and the page goes on", async 
     ["return 'x'.repeat(1e7);", "it needs too much memory"],
     ["const all = []; all.push(all); return all;", "contains itself"],
     ["return () => 1;", "it returns nothing"],
-    ["return a + b - before;", "you return"],
+    ["let all = []; for (;;) all = [...all, a];", "too much work"],
+    ["console.log('seen', [1]); return a + b - before;", "you return"],
   ]) {
     await page.keyboard.press("ControlOrMeta+a");
     await page.keyboard.insertText(`function merge(a, b, before) {\n${body}\n}`);
     await expect(story).toContainText(why ?? "");
   }
   await expect(story).not.toContainText("No value");
+  await expect(page.getByRole("region", { name: "Console output" })).toContainText("seen [1]");
 });
 
 test("on a phone the same exercise is a choice, and a link brings what somebody wrote", async ({ page }) => {

@@ -89,3 +89,25 @@ test("[E184] a function counts every like once among six cities, though nobody h
   const { final, ledger } = runPlan(plan.value, { detail: "outline" }).report;
   expect(Object.values(final).map(({ keys }) => keys.likes)).toEqual(sites.map(() => ledger.ackedWrites));
 });
+
+test.each([
+  ["trip", "[...merged, undefined]"],
+  ["cart", "[...merged, 'caviar']"],
+  ["auction", "{ ...merged, paid: true }"],
+  ["party", "{ ...merged, atlantis: 'fish' }"],
+  ["chat", "merged.map((message) => ({ ...message, at: 0.5 }))"],
+  ["vote", "{ ...merged, 'red phone': { ...merged['red phone'], vote: 'cake' } }"],
+])("%s rejects an invented value: %s", (id, result) => {
+  const { code } = must(exercises.find((each) => each.id === id)?.answers[0], id);
+  const inventing = `${code.replace("merge", "right")}
+    function merge(...args) { const merged = right(...args); return ${result}; }`;
+  expect(failure(id, clusterWith(inventing))).toContain("which nobody wrote");
+});
+
+test("each merge of a story carries its own console output", () => {
+  const code = "function merge(a, b, before) { console.log(a, b, before); return a + b - before; }";
+  const { merges, wrong } = playStory(must(people.likes, "likes"), storyOf(1), clusterWith(code));
+  expect(wrong).toBeNull();
+  expect(merges).not.toEqual([]);
+  for (const { args, output } of merges) expect(output).toEqual([args.join(" ")]);
+});

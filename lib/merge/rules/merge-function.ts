@@ -10,7 +10,11 @@ export type Fault = { readonly why: string; readonly line: number | null };
 export type Merged = Result<TypedValue | null, Fault>;
 
 /** Calls the function `merge` of a program's text; `lib/sandbox` does, and the same arguments give the same result. */
-type CallMerge = (program: string, args: readonly Json[]) => Result<Json, Fault>;
+export type CallMerge = (
+  program: string,
+  args: readonly Json[],
+  print?: (line: string) => void,
+) => Result<Json, Fault>;
 
 /**
  * There is one for the whole process, as there is one `JSON`. It takes a moment to open, which no rule can wait for:
@@ -38,7 +42,7 @@ export function mergeTwo(
   program: string,
   [a, b]: readonly [TypedValue | null, TypedValue | null],
   before: TypedValue | null,
-  tell?: (args: MergeArguments, result: Merged) => void,
+  tell?: (args: MergeArguments, result: Merged, output: readonly string[]) => void,
 ): Merged {
   // Nothing before, and nothing on one side: whoever has forgotten a deletion comes to the same as who has not.
   if (before === null && (a === null || b === null)) return ok(a ?? b);
@@ -50,9 +54,10 @@ export function mergeTwo(
     typed?.type === type ? (typed.value as Json) : empty[type];
   if (callMerge === null) return err({ why: "nothing here can run it yet", line: null });
   const args = [plain(a), plain(b), plain(before)] as const;
-  const made = callMerge(program, args);
+  const output: string[] = [];
+  const made = callMerge(program, args, (line) => output.push(line));
   const result = made.ok ? typedAs(type, made.value) : made;
-  tell?.(args, result);
+  tell?.(args, result, output);
   return result;
 }
 

@@ -33,6 +33,8 @@ export type Versions = {
 export type MergeCall = {
   readonly args: MergeArguments;
   readonly result: Merged;
+  /** What the function wrote to the console. */
+  readonly output: readonly string[];
   readonly onlyA: readonly Write[];
   readonly onlyB: readonly Write[];
 };
@@ -179,8 +181,8 @@ function mergeLast(cell: Cell, others: readonly Numbered[], last: Numbered): Mer
   if (tell === undefined) return mergeTwo(cell.program, [a.value, last.value], before.value);
   const onlyA = all.filter((one) => behindOthers(one) && !behindLast(one)).map(({ write }) => write);
   const onlyB = all.filter((one) => behindLast(one) && !behindOthers(one)).map(({ write }) => write);
-  return mergeTwo(cell.program, [a.value, last.value], before.value, (args, result) =>
-    tell({ args, result, onlyA, onlyB }),
+  return mergeTwo(cell.program, [a.value, last.value], before.value, (args, result, output) =>
+    tell({ args, result, output, onlyA, onlyB }),
   );
 }
 

@@ -1,0 +1,19 @@
+/** Limits of one call. None is a time: replicas on different machines must reach the same result. */
+export const limits = {
+  /** The whole WebAssembly memory, of which about 10 MB are heap. */
+  memoryBytes: 16 * 1024 * 1024,
+  /** QuickJS cannot add up allocations in this build, so its own limit only bounds a single one. */
+  allocationBytes: 8 * 1024 * 1024,
+  /** Smaller than any browser's stack, so that deep recursion fails alike everywhere. */
+  stackBytes: 128 * 1024,
+  /** Steps of ten thousand jumps and calls in the script. */
+  steps: 100,
+  /** All work of the interpreter, including built-in functions; see `metering.ts`. */
+  fuel: 80_000_000,
+  resultChars: 16 * 1024,
+  /** Levels of a value, and of brackets in a program: reading and writing them costs the browser's own stack. */
+  depth: 32,
+  brackets: 100,
+  outputLines: 50,
+  outputLineChars: 500,
+} as const;
