@@ -6,6 +6,7 @@ import { createLabClient } from "@/lib/session/server/lab-client";
 import type { LabClient } from "@/lib/session/view-model";
 import { later } from "../_kit/later";
 import { MessagePage } from "../_kit/message-page";
+import { trimLink } from "../_kit/trim-link";
 import { openOnce } from "../_lab/open-once";
 import { RefusedPage } from "../_lab/refused-page";
 
@@ -56,7 +57,7 @@ type ConsoleKey = {
  */
 function consoleKey(code: string): ConsoleKey | null {
   const slot = `key:${code}`;
-  const given = new URLSearchParams(location.hash.slice(1)).get("key");
+  const given = new URLSearchParams(trimLink(location.hash).slice(1)).get("key");
   if (given) return { key: given, isKept: tabMemory.keep(slot, given) };
   const kept = tabMemory.find(slot);
   return kept === null ? null : { key: kept, isKept: true };

@@ -1,4 +1,5 @@
 import { codeAlphabet } from "@/lib/protocol/ids";
+import { trimLink } from "../_kit/trim-link";
 
 /** Every page of a lab has its code here. */
 const pageOfLab = /\/(?:lab|screen|console|report|replay)\/([^/?#]+)/i;
@@ -9,7 +10,7 @@ const pageOfLab = /\/(?:lab|screen|console|report|replay)\/([^/?#]+)/i;
  */
 export function tidyCode(typed: string): string {
   const code = pageOfLab.exec(typed)?.[1] ?? (/[/:]/.test(typed) ? "" : typed);
-  return code
+  return trimLink(code)
     .toUpperCase()
     .replace(/[^A-Z0-9]/g, "")
     .slice(0, 12);

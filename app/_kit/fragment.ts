@@ -1,3 +1,5 @@
+import { trimLink } from "./trim-link";
+
 /** Data as the fragment of an address: compressed, and never sent to any server. */
 export async function toFragment(data: unknown): Promise<string> {
   const packed = new Blob([JSON.stringify(data)]).stream().pipeThrough(new CompressionStream("deflate-raw"));
@@ -8,7 +10,7 @@ export async function toFragment(data: unknown): Promise<string> {
 
 /** Throws where the fragment is cut off, or holds more than `longest` bytes. */
 export async function fromFragment(fragment: string, longest: number): Promise<unknown> {
-  const packed = atob(fragment.replaceAll("-", "+").replaceAll("_", "/"));
+  const packed = atob(trimLink(fragment).replaceAll("-", "+").replaceAll("_", "/"));
   const bytes = Uint8Array.from(packed, (character) => character.charCodeAt(0));
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
   return JSON.parse(await unpacked(stream, longest));

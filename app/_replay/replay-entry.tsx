@@ -5,6 +5,7 @@ import type { ApiError } from "@/lib/protocol/lab/wire";
 import { Button, buttonClass } from "../_kit/button";
 import { MessagePage } from "../_kit/message-page";
 import { LessonLanguage } from "../_kit/own-words";
+import { trimLink } from "../_kit/trim-link";
 import { readRecordings, readTrace } from "../_lab/api";
 import { RefusedPage } from "../_lab/refused-page";
 import { Recordings, type Tape } from "./recordings";
@@ -78,7 +79,7 @@ export function ClassEntry({ code }: { readonly code: string }) {
   const [found, setFound] = useState<Found | ApiError | null>(null);
   const close = useCallback(() => location.reload(), []);
   useEffect(() => {
-    const token = location.hash.slice(1).split("&")[0] ?? "";
+    const token = trimLink(location.hash).slice(1).split("&")[0] ?? "";
     void readRecordings(code, token).then((read) => {
       if (!read.ok) return setFound(read.error);
       const tapes = read.value.runs.map(

@@ -7,6 +7,7 @@ import { Button, buttonClass } from "../_kit/button";
 import { download } from "../_kit/download";
 import { MessagePage } from "../_kit/message-page";
 import { LessonLanguage } from "../_kit/own-words";
+import { trimLink } from "../_kit/trim-link";
 import { readReport } from "../_lab/api";
 import { RefusedPage } from "../_lab/refused-page";
 import { ReportSheet } from "./report-sheet";
@@ -19,7 +20,7 @@ export function ReportEntry({ code }: { readonly code: string }) {
   const [token, setToken] = useState("");
   const sheet = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const [proof = "", rest] = location.hash.slice(1).split("&", 2);
+    const [proof = "", rest] = trimLink(location.hash).slice(1).split("&", 2);
     setToken(proof);
     const city = new URLSearchParams(rest).get("city");
     if (city !== null) setMine(city as SiteId);

@@ -7,6 +7,7 @@ import { createSeat } from "@/lib/session/seat/seat";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { later } from "../_kit/later";
 import { LessonLanguage } from "../_kit/own-words";
+import { trimLink } from "../_kit/trim-link";
 import { useStore } from "../_kit/use-store";
 import { Wordmark } from "../_kit/wordmark";
 import { openOnce } from "../_lab/open-once";
@@ -20,7 +21,7 @@ import { usePreload } from "./use-preload";
 
 /** Takes the seat that the URL asks for. The fragment may name a seat to resume. */
 const openSeat = openOnce((code): Seat => {
-  const asked = new URLSearchParams(location.search);
+  const asked = new URLSearchParams(trimLink(location.search));
   const site = asked.get("site");
   const pod = asked.get("pod");
   const wish = { ...(site === null ? {} : { site }), ...(pod === null ? {} : { pod }) };

@@ -5,6 +5,7 @@ import { firstRun } from "@/lib/tools/solo/first-run";
 import { Button } from "../_kit/button";
 import { later } from "../_kit/later";
 import { MessagePage } from "../_kit/message-page";
+import { trimLink } from "../_kit/trim-link";
 import { wakeDesk } from "./desk";
 import type { SharedMoment } from "./link";
 import { SoloPage } from "./solo-page";
@@ -15,7 +16,7 @@ const Rehearsal = later(async () => (await import("../_replay/rehearsal")).Named
 
 /** What the address asks for. A scenario without a name is the list of them; a lesson is gone through by bots. */
 function wanted(search: string) {
-  const asked = new URLSearchParams(search);
+  const asked = new URLSearchParams(trimLink(search));
   const [scenario, lesson] = [asked.get("scenario"), asked.get("lesson")];
   return { scenario, lesson, isRun: lesson === null && scenario !== "", isEmbedded: asked.has("embed") };
 }
