@@ -56,13 +56,22 @@ const problemsMost = 50;
 /** The longest texts that a lesson takes, a sentence and a title, and its longest lists. */
 const textChars = [300, 100];
 const listItems = [100, 30, 14, 4];
-const sample: Lesson = { name: "My lesson", minutes: 10, acts: [newAct] };
+
+const missing = "(missing)";
+/** Stand-ins for required fields. None may look like content, or a class could be shown it as the teacher's own. */
+const blankAct = {
+  title: missing,
+  minutes: 5,
+  task: { do: "none" },
+  say: { predict: missing, break: missing, see: missing, explain: missing },
+};
+const placeholders = { name: missing, minutes: 10, acts: [blankAct] };
 
 type Step = string | number;
 
 /**
- * Reads a lesson with mistakes: at each place that cannot be understood stands what works instead, and the mistake is
- * told. Refused, with a sentence, is only what is no lesson at all, or one of a later version.
+ * Reads a lesson and reports each invalid field. The field is corrected if its meaning is plain; otherwise it is left
+ * out or, if required, gets a placeholder. Fails for other kinds of file and for lessons of a later version.
  */
 export function mendedLesson(value: unknown): Result<Mended, string> {
   const problems: Problem[] = [];
@@ -92,8 +101,8 @@ type Read = ReturnType<typeof lessonOf>;
 /** Tries what could stand at the place of a problem, then at the place around it, until the problem is gone. */
 function withoutProblem(draft: unknown, at: readonly Step[]): { draft: unknown; read: Read } | null {
   for (let steps = at; steps.length > 0; steps = steps.slice(0, -1)) {
-    for (const instead of insteadOf(draft, steps)) {
-      const next = replaced(draft, steps, instead);
+    const replacements = insteadOf(draft, steps).map((instead) => replaced(draft, steps, instead));
+    for (const next of [...withKeyRecased(draft, steps), ...replacements]) {
       const read = lessonOf(next);
       const left = read.ok ? [] : stepsOf(read.error.path);
       // Of a list that was too long there may be a part left to mend.
@@ -104,32 +113,78 @@ function withoutProblem(draft: unknown, at: readonly Step[]): { draft: unknown; 
   return null;
 }
 
+/** The draft with a key such as `Answers` renamed, if that is what is missing or unknown at this path. */
+function withKeyRecased(draft: unknown, steps: readonly Step[]): readonly unknown[] {
+  const key = steps.at(-1);
+  if (typeof key !== "string") return [];
+  const parent = steps.slice(0, -1);
+  const keys = Object.keys(Object(valueAt(draft, parent)));
+  const wanted = key.replace(/^[A-Z]+/, (capitals) => capitals.toLowerCase());
+  const found = keys.find((each) => each.toLowerCase() === key.toLowerCase());
+  if (found === undefined || keys.includes(wanted)) return [];
+  const from = [...parent, found];
+  return [replaced(replaced(draft, from, nothing), [...parent, wanted], valueAt(draft, from))];
+}
+
 const nothing = Symbol("nothing");
 
 /** What was meant comes first: the same words, only shorter; as many bounds as there are answers. */
 function insteadOf(draft: unknown, steps: readonly Step[]): readonly unknown[] {
   const given = valueAt(draft, steps);
   const last = steps.at(-1);
-  const acts = (draft as { readonly acts: readonly { readonly id?: unknown }[] }).acts;
   const shorter = typeof given === "string" ? textChars.map((most) => given.slice(0, most)) : [];
   const bounds =
     last === "upTo" ? [boundsFor(valueAt(draft, [...steps.slice(0, -2), "answers"]), given)] : [];
-  const known = valueAt(
-    sample,
-    steps.map((step) => (typeof step === "number" ? 0 : step)),
-  );
-  const usual = last === "id" ? freeId("act", acts) : known;
-  const fresh = steps.length === 2 && steps[0] === "acts" ? { ...newAct, id: freeId("act", acts) } : usual;
+  const placeholder = placeholderAt(draft, steps);
   return [
     ...shorter.filter((each) => each !== given && each !== ""),
+    ...respellings(given),
     ...bounds,
-    ...(Array.isArray(given) ? listsLike(given, known) : []),
-    ...(fresh === undefined ? [] : [fresh]),
+    ...(Array.isArray(given) ? listsLike(given, placeholder) : []),
+    ...(placeholder === undefined ? [] : [placeholder]),
     nothing,
   ];
 }
 
-/** The same list, only shorter, or with what is usual after it. */
+/** The same value in another case or type: `Etcd-Raft`, `"5"` for a number, `1984` for a title. */
+function respellings(given: unknown): readonly unknown[] {
+  if (typeof given === "number" || typeof given === "boolean") return [String(given)];
+  if (typeof given !== "string") return [];
+  return /^\d+(\.\d+)?$/.test(given)
+    ? [Number(given)]
+    : [
+        given
+          .trim()
+          .toLowerCase()
+          .replaceAll(/[\s_]+/g, "-"),
+      ];
+}
+
+function placeholderAt(draft: unknown, steps: readonly Step[]): unknown {
+  const { acts } = draft as { readonly acts: readonly unknown[] };
+  const id = freeId(
+    "act",
+    acts.map((act) => Object(act)),
+  );
+  const shape = steps.map((step) => (typeof step === "number" ? 0 : step));
+  switch (shape.join(".")) {
+    case "acts":
+      return [{ ...blankAct, id }];
+    case "acts.0":
+      return { ...blankAct, id };
+    case "acts.0.id":
+      return id;
+    case "acts.0.predict.answers":
+      return [missing, missing];
+    case "acts.0.predict.answers.0":
+    case "acts.0.predict.ask":
+      return missing;
+    default:
+      return valueAt(placeholders, shape);
+  }
+}
+
+/** The same list, cut to a limit or padded with placeholders. */
 function listsLike(given: readonly unknown[], known: unknown): readonly (readonly unknown[])[] {
   const shorter = listItems.filter((most) => most < given.length).map((most) => given.slice(0, most));
   return Array.isArray(known) ? [...shorter, [...given, ...known.slice(given.length)]] : shorter;

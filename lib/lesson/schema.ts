@@ -104,9 +104,14 @@ const breakVerbSchema = z.discriminatedUnion("do", [
   ...others,
 ]) as unknown as z.ZodMiniType<BreakVerb>;
 
+const answer = z.pipe(
+  z.transform((given) => (typeof given === "number" || typeof given === "boolean" ? String(given) : given)),
+  title,
+);
+
 const predictSchema = z.strictObject({
   ask: text,
-  answers: z.array(title).check(z.minLength(2), z.maxLength(4)),
+  answers: z.array(answer).check(z.minLength(2), z.maxLength(4)),
   /** The first answer whose bound the measured number does not exceed is the true one. */
   truth: z.strictObject({ metric: z.enum(measureNames), upTo: z.array(z.number()) }),
   /** Why each answer is wrong, where it is: told with the result. An empty one says nothing. */

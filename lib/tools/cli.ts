@@ -16,7 +16,7 @@ import { type CliArgs, readArgs, usage } from "./cli-args";
 import { pathOf, readLesson, readScenario, readScenarioInput } from "./command-line";
 import { playAct } from "./lesson/play";
 import { checkOutputs } from "./output-files";
-import { complain, print } from "./print";
+import { complain, print, warn } from "./print";
 import { brokenExpectation, shrink } from "./shrink";
 import { type Script, underPreset } from "./solo/scripts";
 import { whatIf } from "./solo/what-if";
@@ -104,7 +104,7 @@ function shrinkFile({ file, seed }: Extract<CliArgs, { action: "shrink" }>): num
 /** One report an act: its class of bots is told nothing that a real one would not be. */
 async function playLesson(args: Extract<CliArgs, { action: "lesson" }>): Promise<number> {
   const { lesson: name, students, seeds } = args;
-  const read = readLesson(name);
+  const read = readLesson(name, warn);
   if (!read.ok) return complain(read.error);
   await openMergeCalls();
   let status = 0;

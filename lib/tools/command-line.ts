@@ -5,9 +5,11 @@ import { err, ok, type Result } from "../kernel/result";
 import { bundledLessons, lessonNamed } from "../lesson/bundled/all";
 import { lessonOf } from "../lesson/read";
 import type { Lesson } from "../lesson/schema";
+import { unknownCities } from "../lesson/unknown-cities";
 import { type Plan, planOf, tooLarge } from "../scenario/plan";
 import type { Problem } from "../scenario/problem";
 import type { ScenarioInput } from "../scenario/schema";
+import { parseLessonYaml } from "./lesson/lesson-yaml";
 import { readValueOf } from "./reading/document";
 import { isGzip, largestText, textOf } from "./reading/text";
 
@@ -80,10 +82,12 @@ function readBoth(file: string): Result<{ readonly plan: Plan; readonly input: S
   return problem === null ? ok({ plan: plan.value, input: value.value as ScenarioInput }) : refused(problem);
 }
 
+const isJsonFile = (file: string) => /\.json(\.gz)?$/i.test(file);
+
 /** Reads JSON or YAML; an error is one line with the file and what was expected. */
 export function parseFile(file: string): Result<unknown, string> {
   const text = readText(file);
-  const value = text.ok ? readValueOf(text.value, /\.json(\.gz)?$/i.test(file)) : text;
+  const value = text.ok ? readValueOf(text.value, isJsonFile(file)) : text;
   return value.ok ? value : err(`${file}: $: ${oneLine(value.error)}`);
 }
 
@@ -92,15 +96,31 @@ export function oneLine(text: string): string {
 }
 
 /** A bundled lesson by its id, or one from a JSON or YAML file; an error is one line. */
-export function readLesson(name: string): Result<Lesson, string> {
+export function readLesson(name: string, onWarning?: (line: string) => void): Result<Lesson, string> {
   const bundled = lessonNamed(name);
   if (bundled !== null) return ok(bundled);
   if (!/[./]/.test(name)) {
     const known = bundledLessons.map(({ id }) => id).join(", ");
     return err(`--lesson ${name}: expected a file, or one of ${known}`);
   }
-  const value = parseFile(name);
-  if (!value.ok) return value;
-  const lesson = lessonOf(value.value);
-  return lesson.ok ? lesson : err(`${name}: ${lesson.error.path}: ${oneLine(lesson.error.expected)}`);
+  const parsed = parseLessonFile(name);
+  if (!parsed.ok) return parsed;
+  const lineOf = ({ path, expected }: Problem) => `${name}: ${path}: ${oneLine(expected)}`;
+  const lesson = lessonOf(parsed.value.value);
+  if (!lesson.ok) return err(lineOf(lesson.error));
+  for (const warning of [...parsed.value.warnings, ...unknownCities(lesson.value)])
+    onWarning?.(lineOf(warning));
+  return lesson;
+}
+
+function parseLessonFile(
+  file: string,
+): Result<{ readonly value: unknown; readonly warnings: readonly Problem[] }, string> {
+  if (isJsonFile(file)) {
+    const json = parseFile(file);
+    return json.ok ? ok({ value: json.value, warnings: [] }) : json;
+  }
+  const text = readText(file);
+  const yaml = text.ok ? parseLessonYaml(text.value) : text;
+  return yaml.ok ? yaml : err(`${file}: $: ${oneLine(yaml.error)}`);
 }

@@ -28,6 +28,10 @@ export function print(text: string): void {
   if (errored !== null) leave(errored);
 }
 
+export function warn(line: string): void {
+  process.stderr.write(`warning: ${printable(line)}\n`);
+}
+
 const badInput = 2;
 
 /** Says on stderr what was expected, and gives the exit status of bad input. */

@@ -4,8 +4,8 @@ import { type Mended, mendedLesson } from "../../lesson/mended";
 import { lessonVersion, plainLesson } from "../../lesson/read";
 import type { Lesson } from "../../lesson/schema";
 import { limits } from "../../protocol/limits";
-import { readYaml } from "../reading/document";
 import { textOf } from "../reading/text";
+import { parseLessonYaml } from "./lesson-yaml";
 
 /** A lesson as the file that a teacher keeps, passes on, and gives to the command line. */
 export function fileOf(lesson: Lesson): string {
@@ -18,7 +18,6 @@ export const tooLong = `A lesson has at most ${limits.lessonBytes / 1024} KB; th
 export function lessonIn(bytes: Uint8Array): Result<Mended, string> {
   if (bytes.length > limits.lessonBytes) return err(tooLong);
   const text = textOf(bytes);
-  const value = text.ok ? readYaml(text.value) : text;
-  if (!value.ok) return value;
-  return mendedLesson(value.value);
+  const parsed = text.ok ? parseLessonYaml(text.value) : text;
+  return parsed.ok ? mendedLesson(parsed.value.value) : parsed;
 }

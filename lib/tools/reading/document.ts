@@ -1,4 +1,4 @@
-import { isScalar, type Pair, parseDocument, visit } from "yaml";
+import { isScalar, type Pair, parseDocument, visit, type Document as YamlDocument } from "yaml";
 import { err, ok, type Result } from "../../kernel/result";
 import { type EdnFile, readEdn } from "./edn";
 import { isCutOff, lineAt, linesOfMembers, parseJson } from "./json";
@@ -97,7 +97,15 @@ const besideNames = /^[ \u00a0]*(?:-[ \u00a0]+)?[\w-]+:\u00a0/gm;
 const plainSpaces = (text: string) => text.replaceAll("\u00a0", " ");
 
 /** Reads YAML, of which JSON is a part; an error names the line. */
-export function readYaml(given: string): Result<unknown, string> {
+export function readYaml(text: string): Result<unknown, string> {
+  const parsed = parseYaml(text);
+  return parsed.ok ? ok(parsed.value.value) : parsed;
+}
+
+/** Like `readYaml`, but also returns the syntax tree, which has the comments and the spelling of each scalar. */
+export function parseYaml(
+  given: string,
+): Result<{ readonly document: YamlDocument; readonly value: unknown }, string> {
   const text = given.replace(besideNames, plainSpaces);
   if (text.length > largestYaml) return err(`expected at most ${largestYaml / 1e6} MB of YAML, or JSON`);
   // The library compares every key of a map with every other one, which is quadratic: `nameTwice`
@@ -105,7 +113,7 @@ export function readYaml(given: string): Result<unknown, string> {
   const document = parseDocument(text, { prettyErrors: false, uniqueKeys: false });
   const [fault] = document.errors;
   if (fault !== undefined) {
-    if (text.includes("\u00a0")) return readYaml(plainSpaces(text));
+    if (text.includes("\u00a0")) return parseYaml(plainSpaces(text));
     const asJson = looksLikeJson.test(text) ? parseJson(text) : null;
     if (asJson?.ok === false) return asJson;
     return err(`line ${lineAt(text, fault.pos[0])}: expected YAML or JSON: ${fault.message}`);
@@ -115,7 +123,7 @@ export function readYaml(given: string): Result<unknown, string> {
     return err(`line ${lineAt(text, twice.at)}: expected each name once, found ${twice.name} again`);
   try {
     const value: unknown = document.toJS({ maxAliasCount: -1 });
-    return isWithin(value) ? ok(value) : err(tooMuch);
+    return isWithin(value) ? ok({ document, value }) : err(tooMuch);
   } catch (thrown) {
     return err(`expected YAML or JSON: ${thrown instanceof Error ? thrown.message : String(thrown)}`);
   }
