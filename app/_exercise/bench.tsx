@@ -10,10 +10,10 @@ import { Button } from "../_kit/button";
 import { later } from "../_kit/later";
 import { useWide } from "../_kit/use-size";
 import { AccidentMarks } from "./accident-marks";
-import { Answers } from "./answers";
 import { ConsoleOutput } from "./console-output";
 import { ForkAndJoin, StoryRows } from "./fork-and-join";
 import type { Judged } from "./judge-worker";
+import { NarrowInput } from "./narrow-input";
 import { madeOf, type Shown, useJudging } from "./use-judging";
 
 const CodeEditor = later(async () => (await import("./code-editor")).CodeEditor);
@@ -32,6 +32,8 @@ type BenchProps = {
   readonly corner: ReactNode;
   /** Beside the button that tries. */
   readonly aside: ReactNode;
+  /** Save status and saved versions, below the story. */
+  readonly storage?: ReactNode;
   /** Goes on from a function that holds; absent where the teacher does. */
   readonly onNext?: (() => void) | undefined;
   /** Called once the function has run through all accidents. */
@@ -39,7 +41,7 @@ type BenchProps = {
 };
 
 /** One exercise: the function, the story that it is tried on live, and two hundred accidents. */
-export function Bench({ exercise, code, onCode, corner, aside, onNext, onTried }: BenchProps) {
+export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, onTried }: BenchProps) {
   const isWide = useWide();
   const judging = useJudging(exercise.id, must(stories[exercise.id], "every exercise begins with a story"));
   const { judged, shown, isPlaying, seed, replay, open, tryAll, forget } = judging;
@@ -93,6 +95,7 @@ export function Bench({ exercise, code, onCode, corner, aside, onNext, onTried }
   const whatIsWrong = isEnd ? shown.played.wrong : null;
   const goesOn = isSolved && onNext !== undefined;
   const offersCure = exercise.cure !== null && !isCured && isOver && tried.size >= triesBeforeCure;
+  const editor = <CodeEditor code={code} onChange={change} onTry={tryIt} fault={current?.fault ?? null} />;
   return (
     <main className="board mx-auto flex min-h-dvh max-w-[90rem] flex-col gap-5 px-6 py-6 lg:px-10">
       <header className="flex items-start gap-x-8 gap-y-1 max-lg:flex-col-reverse">
@@ -108,7 +111,7 @@ export function Bench({ exercise, code, onCode, corner, aside, onNext, onTried }
       {isWide ? (
         <div className="grid min-h-[25rem] flex-1 grid-cols-[minmax(20rem,2fr)_3fr] gap-8">
           <section className="relative" aria-label="Your function, to be typed">
-            <CodeEditor code={code} onChange={change} onTry={tryIt} fault={current?.fault ?? null} />
+            {editor}
           </section>
           {current !== undefined && <ForkAndJoin merge={current} wrong={whatIsWrong} isOld={isPlaying} />}
           {current === undefined && <Lines of={shown.played} />}
@@ -117,12 +120,13 @@ export function Bench({ exercise, code, onCode, corner, aside, onNext, onTried }
         <>
           {current !== undefined && <StoryRows merge={current} wrong={whatIsWrong} />}
           {current === undefined && <Lines of={shown.played} />}
-          <Answers exercise={exercise} code={code} onChange={change} />
+          <NarrowInput exercise={exercise} code={code} onChange={change} editor={editor} />
         </>
       )}
       {current?.output !== undefined && <ConsoleOutput lines={current.output} />}
       {merges.length > 1 && <MergeSteps count={merges.length} at={step} onGo={setMerge} />}
       <Told played={shown.played} />
+      {storage}
       <footer className="mt-auto flex items-end gap-x-8 gap-y-3 max-lg:sticky max-lg:bottom-0 max-lg:flex-col max-lg:items-stretch max-lg:bg-canvas max-lg:py-3">
         <p className="min-w-0 flex-1 text-lead max-lg:text-words" aria-live="polite">
           <Verdict exercise={exercise} judged={judged} isCured={isCured} isOpen={seed !== null} />

@@ -1,56 +1,104 @@
 "use client";
 import { ChevronLeft, ChevronRight } from "lucide-react";
-import { type ReactNode, useEffect, useState } from "react";
-import * as z from "zod/mini";
+import { type ReactNode, useEffect, useRef, useState } from "react";
 import { exercises } from "@/lib/exercise/exercises";
 import { must } from "@/lib/kernel/assert";
-import { limits } from "@/lib/protocol/limits";
+import { err, ok, type Result } from "@/lib/kernel/result";
+import { replaceQuery } from "../_drafts/address";
+import { saveDraft } from "../_drafts/store";
 import { Button, buttonClass } from "../_kit/button";
 import { CopyLink } from "../_kit/copy-link";
-import { fromFragment, toFragment } from "../_kit/fragment";
+import { MessagePage } from "../_kit/message-page";
 import { Opening } from "../_kit/opening";
 import { pageAt } from "../_kit/pages";
+import { trimLink } from "../_kit/trim-link";
 import { Bench } from "./bench";
+import { lastEditedExercise, type MergeDraft, openDraft } from "./drafts";
+import { linkOf, solutionInLink } from "./link";
+import { SavedVersions } from "./saved-versions";
 
 /** The page is a static file, the same for all exercises: its address says which one is wanted. */
 export function ExerciseEntry() {
-  const [draft, setDraft] = useState<Draft | null>(null);
+  const [draft, setDraft] = useState<Result<MergeDraft, string> | null>(null);
   useEffect(() => {
-    const read = () => void draftWanted().then(setDraft);
+    const read = () => {
+      // Unmounts the workshop, whose state belongs to the previous address.
+      setDraft(null);
+      void draftWanted().then(setDraft);
+    };
     read();
     addEventListener("hashchange", read);
     return () => removeEventListener("hashchange", read);
   }, []);
   if (draft === null) return <Opening title="Write your own merge" />;
-  return <Workshop key={`${draft.at} ${draft.code}`} draft={draft} />;
+  if (draft.ok) return <Workshop opened={draft.value} />;
+  return (
+    <MessagePage
+      title="This exercise cannot be opened"
+      actions={
+        <a href={pageAt("merge")} className={buttonClass("main", "normal")}>
+          Go to the exercises
+        </a>
+      }
+    >
+      <p role="alert">{draft.error}</p>
+    </MessagePage>
+  );
 }
 
 /** The exercises in their order, one at a time. */
-function Workshop({ draft }: { readonly draft: Draft }) {
-  const [at, setAt] = useState(draft.at);
-  const [codes, setCodes] = useState<Readonly<Record<number, string>>>({ [draft.at]: draft.code });
+function Workshop({ opened }: { readonly opened: MergeDraft }) {
+  const [draft, setDraft] = useState(opened);
+  // Code that could not be saved, or came from a link, must survive a visit to another exercise.
+  const visited = useRef(new Map<string, MergeDraft>());
+  // The code editor reads its text only when it mounts.
+  const [benchKey, setBenchKey] = useState(0);
+  // The editor can report two changes before a render; a stale revision would look like another tab's edit.
+  const latest = useRef(opened);
+  const at = exercises.findIndex(({ id }) => id === draft.exercise);
   const exercise = must(exercises[at], "there is always an exercise");
-  const code = codes[at] ?? exercise.start;
+
+  function update(next: MergeDraft): void {
+    latest.current = next;
+    setDraft(next);
+    replaceQuery(`?exercise=${next.exercise}`);
+  }
+  function open(next: MergeDraft): void {
+    update(next);
+    setBenchKey(benchKey + 1);
+  }
+  function goTo(index: number): void {
+    const next = must(exercises[index], "only existing exercises are offered");
+    visited.current.set(exercise.id, draft);
+    open(visited.current.get(next.id) ?? openDraft(next));
+  }
+  function write(code: string): void {
+    const saved = saveDraft("merge", latest.current, { exercise: exercise.id, code });
+    update({ ...latest.current, ...saved, code, hasSaveFailed: saved === null });
+  }
   const corner = (
     <nav aria-label="Exercises" className="flex items-center gap-2 whitespace-nowrap">
       {at + 1} of {exercises.length}
-      <Step label="Previous exercise" to={at - 1} onGo={setAt}>
+      <Step label="Previous exercise" to={at - 1} onGo={goTo}>
         <ChevronLeft />
       </Step>
-      <Step label="Next exercise" to={at + 1} onGo={setAt}>
+      <Step label="Next exercise" to={at + 1} onGo={goTo}>
         <ChevronRight />
       </Step>
     </nav>
   );
   return (
     <Bench
-      key={exercise.id}
+      key={benchKey}
       exercise={exercise}
-      code={code}
-      onCode={(next) => setCodes((known) => ({ ...known, [at]: next }))}
+      code={draft.code}
+      onCode={write}
+      storage={<SavedVersions exercise={exercise} draft={draft} onOpen={open} />}
       corner={corner}
-      aside={<CopyLink link={() => linkOf({ at, code })} className={buttonClass("quiet", "large")} />}
-      onNext={exercises[at + 1] === undefined ? undefined : () => setAt(at + 1)}
+      aside={
+        <CopyLink link={() => linkOf(draft)} of={draft.code} className={buttonClass("quiet", "large")} />
+      }
+      onNext={exercises[at + 1] === undefined ? undefined : () => goTo(at + 1)}
     />
   );
 }
@@ -76,35 +124,14 @@ function Step({ label, to, onGo, children }: StepProps) {
   );
 }
 
-/** An exercise and what somebody has written for it. */
-type Draft = { readonly at: number; readonly code: string };
-const draftSchema = z.object({
-  exercise: z.string(),
-  code: z.string().check(z.maxLength(limits.codeChars)),
-});
-/** The first character says how the rest is written. */
-const written = "1";
-const longest = 8 * limits.codeChars;
-
-async function linkOf({ at, code }: Draft): Promise<string> {
-  const link = new URL(pageAt("merge"), location.href);
-  link.hash = `${written}${await toFragment({ exercise: exercises[at]?.id, code })}`;
-  return link.href;
-}
-
-const first: Draft = { at: 0, code: exercises[0]?.start ?? "" };
-
-/** What the address asks for: a draft in its fragment, an exercise by its name, or the first one. */
-async function draftWanted(): Promise<Draft> {
-  const named = exercises.findIndex(({ id }) => id === new URLSearchParams(location.search).get("exercise"));
-  const asked = exercises[named];
-  const fallback = asked === undefined ? first : { at: named, code: asked.start };
-  if (!location.hash.startsWith(`#${written}`)) return fallback;
-  try {
-    const read = draftSchema.parse(await fromFragment(location.hash.slice(2), longest));
-    const at = exercises.findIndex(({ id }) => id === read.exercise);
-    return at === -1 ? fallback : { at, code: read.code };
-  } catch {
-    return fallback;
-  }
+/** The code in the link, else the exercise named in the address, else the one edited last, else the first. */
+async function draftWanted(): Promise<Result<MergeDraft, string>> {
+  const shared = await solutionInLink(location.hash.slice(1));
+  if (!shared.ok) return shared;
+  const named = shared.value?.exercise ?? new URLSearchParams(trimLink(location.search)).get("exercise");
+  const wanted = named || lastEditedExercise();
+  const exercise = exercises.find(({ id }) => id === wanted);
+  if (named && exercise === undefined)
+    return err(`There is no exercise called ${named.slice(0, 60)}. The link may be incomplete.`);
+  return ok(openDraft(exercise ?? must(exercises[0], "there is always an exercise"), shared.value?.code));
 }

@@ -62,3 +62,8 @@ export function useLandscape(): boolean {
 export function useWide(): boolean {
   return useMedia("(width >= 64rem)");
 }
+
+/** True on a computer even if the window covers only half the screen. */
+export function useDesktop(): boolean {
+  return useMedia("(width >= 40rem) and (pointer: fine)");
+}

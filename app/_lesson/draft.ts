@@ -1,17 +1,26 @@
 import { freeId } from "@/lib/lesson/mended";
 import type { Act, Lesson } from "@/lib/lesson/schema";
 import type { Problem } from "@/lib/scenario/problem";
+import { readSource, updateSource } from "@/lib/tools/lesson/lesson-file";
 
 /** Bounds of the schema. */
 export const actsMost = 30;
 const minutesMost = 180;
 
-/** A lesson that is being made: which act is looked at, what was wrong in its file, and what can be undone. */
-export type Draft = {
+/** The part of a draft that is stored, and that Undo restores. */
+export type LessonContent = {
   readonly lesson: Lesson;
+  /** The author's YAML for `lesson`, with its comments. Absent until a file is opened or typed. */
+  readonly source?: string | undefined;
+  /** Text in the file view that cannot be read. `lesson` and `source` hold the last version that could. */
+  readonly invalidSource?: string | undefined;
+};
+
+/** A lesson that is being made: which act is looked at, what was wrong in its file, and what can be undone. */
+export type Draft = LessonContent & {
   readonly at: number;
   readonly problems: readonly Problem[];
-  readonly before: readonly Lesson[];
+  readonly before: readonly LessonContent[];
   /** The words that are being typed: all letters of them are one change. */
   readonly typing: string | null;
 };
@@ -25,22 +34,36 @@ export type LessonChange =
   | { readonly do: "name"; readonly name: string }
   | { readonly do: "lang"; readonly lang: string }
   /** The whole file was written anew. */
-  | { readonly do: "file"; readonly lesson: Lesson; readonly problems: readonly Problem[] }
+  | { readonly do: "file"; readonly text: string }
+  | { readonly do: "discard-invalid" }
   | { readonly do: "undo" };
 
 const undoMost = 100;
 
+export function problemsIn({ source }: LessonContent): readonly Problem[] {
+  const read = source === undefined ? null : readSource(source);
+  return read?.ok ? read.value.problems : [];
+}
+
 export function changedDraft(draft: Draft, change: LessonChange): Draft {
-  const { lesson, at, before } = draft;
+  const { lesson, source, invalidSource, at, before } = draft;
   const { acts } = lesson;
-  const to = (next: Lesson, nextAt = at, typing: string | null = null): Draft => ({
-    lesson: next,
-    at: Math.max(0, Math.min(nextAt, next.acts.length - 1)),
-    // A problem names its place by the act's number. After a change that place may be another, or repaired.
-    problems: [],
-    before: typing !== null && typing === draft.typing ? before : [lesson, ...before].slice(0, undoMost),
+  const withContent = (next: LessonContent, nextAt = at, typing: string | null = null): Draft => ({
+    ...next,
+    at: Math.max(0, Math.min(nextAt, next.lesson.acts.length - 1)),
+    problems: problemsIn(next),
+    before:
+      typing !== null && typing === draft.typing
+        ? before
+        : [{ lesson, source, invalidSource }, ...before].slice(0, undoMost),
     typing,
   });
+  const to = (next: Lesson, nextAt = at, typing: string | null = null): Draft =>
+    withContent(
+      { lesson: next, source: source && updateSource(source, lesson, next), invalidSource },
+      nextAt,
+      typing,
+    );
   switch (change.do) {
     case "look":
       return { ...draft, at: change.at, typing: null };
@@ -78,14 +101,21 @@ export function changedDraft(draft: Draft, change: LessonChange): Draft {
         ),
       );
     case "name":
-      return { ...to({ ...lesson, name: change.name }, at, "name"), problems: draft.problems };
+      return to({ ...lesson, name: change.name }, at, "name");
     case "lang":
       return to({ ...lesson, lang: change.lang });
-    case "file":
-      return { ...to(change.lesson, at, "file"), problems: change.problems };
+    case "file": {
+      const read = readSource(change.text);
+      const next = read.ok
+        ? { lesson: read.value.lesson, source: change.text }
+        : { lesson, source, invalidSource: change.text };
+      return withContent(next, at, "file");
+    }
+    case "discard-invalid":
+      return withContent({ lesson, source });
     case "undo": {
       const [last, ...older] = before;
-      return last === undefined ? draft : { ...to(last), before: older };
+      return last === undefined ? draft : { ...withContent(last), before: older };
     }
   }
 }

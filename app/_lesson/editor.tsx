@@ -1,22 +1,27 @@
 "use client";
-import { useCallback, useEffect, useId, useReducer, useRef, useState } from "react";
+import { useId, useReducer, useState } from "react";
 import { must } from "@/lib/kernel/assert";
 import type { Mended } from "@/lib/lesson/mended";
 import { type Act, languageOf } from "@/lib/lesson/schema";
 import { fileOf } from "@/lib/tools/lesson/lesson-file";
 import { useCreateLab } from "../_join/start-lesson";
 import { buttonClass } from "../_kit/button";
+import { ConfirmButton } from "../_kit/confirm";
 import { CopyLink } from "../_kit/copy-link";
 import { download } from "../_kit/download";
 import { later } from "../_kit/later";
+import { Notice } from "../_kit/notice";
 import { ActText } from "./act-text";
 import { ActList, ActPlace, AddAct } from "./acts";
 import { actsMost, changedDraft, type LessonChange } from "./draft";
+import { InvalidSource, Warnings } from "./draft-notices";
 import { FileView, Problems } from "./file";
-import { keepLesson, linkOf } from "./kept";
+import type { KeptLesson } from "./kept";
+import { linkOf } from "./link";
 import { titleChars } from "./phrase";
 import { sentencesOf } from "./sentences";
 import { TrialPanel } from "./trial-panel";
+import { useAutosave } from "./use-autosave";
 import { useTrial } from "./use-trial";
 
 const Rehearsal = later(async () => (await import("../_replay/rehearsal")).Rehearsal);
@@ -30,43 +35,53 @@ type View = "act" | "add" | "file";
 /** A lesson as a run of show: each act read aloud and changed where it stands, and tried while it is made. */
 export function Editor({
   opened,
-  id,
   from,
 }: {
-  readonly opened: Mended;
-  /** Under which it is kept in this browser. */
-  readonly id: string;
+  readonly opened: KeptLesson & Mended;
   /** `somebody`: it came in a link or a file, so a summary of it is shown first. */
   readonly from: "somebody" | "here";
 }) {
-  const [draft, change] = useReducer(changedDraft, {
-    ...{ ...opened, at: 0, before: [] },
-    typing: null,
-  });
+  const [draft, dispatch] = useReducer(changedDraft, { ...opened, at: 0, before: [], typing: null });
   const [view, setView] = useState<View>("act");
   const [open, setOpen] = useState<string | null>(null);
   const [isWatched, setWatched] = useState(false);
-  const { lesson, at, problems, before } = draft;
+  const { lesson, source, invalidSource, at, problems, before } = draft;
   const lang = languageOf(lesson) ?? "en";
   const act = must(lesson.acts[at], "an act is looked at");
   const trial = useTrial(lesson, at);
   const isChanged = before.length > 0;
-  const { keeps, keepNow } = useKept(id, lesson, isChanged);
+  const { id, hasFailed, isCopy, save } = useAutosave(opened, draft);
   const { isBusy, create, problem, keyField } = useCreateLab();
 
+  const fileText = () => invalidSource ?? source ?? fileOf(lesson);
+  const saveFile = () => download(`${fileNameOf(lesson.name)}.yaml`, fileText(), "application/yaml");
+  function change(next: LessonChange): void {
+    // An edit cannot be written into unreadable YAML, so it would be lost once the YAML is fixed.
+    if (invalidSource !== undefined && next.do !== "look" && next.do !== "undo") setView("file");
+    else dispatch(next);
+  }
   function link(): Promise<string> {
-    keepNow();
+    save();
     return linkOf(lesson);
   }
   function start(): void {
-    keepLesson({ id, lesson });
+    save();
     void create({ lesson });
   }
   function alter(next: LessonChange): void {
     change(next);
-    if (next.do !== "act" && next.do !== "file") setOpen(null);
+    if (next.do !== "act") setOpen(null);
   }
   const changeAct = (next: Act, typing?: string) => change({ do: "act", act: next, typing });
+  const fileNotices = (
+    <>
+      {invalidSource !== undefined && (
+        <InvalidSource text={invalidSource} onDiscard={() => dispatch({ do: "discard-invalid" })} />
+      )}
+      <Problems problems={problems} />
+      <Warnings lesson={lesson} source={source} />
+    </>
+  );
   if (isWatched)
     return (
       <Rehearsal lesson={lesson} first={at} back="Back to the lesson" onClose={() => setWatched(false)} />
@@ -96,13 +111,19 @@ export function Editor({
             File
           </button>
           <CopyLink link={link} of={lesson} className={bar} />
-          <button
-            type="button"
-            className={bar}
-            onClick={() => download(`${fileNameOf(lesson.name)}.yaml`, fileOf(lesson), "application/yaml")}
-          >
-            Save
-          </button>
+          {invalidSource === undefined ? (
+            <button type="button" className={bar} onClick={saveFile}>
+              Save
+            </button>
+          ) : (
+            <ConfirmButton
+              text="Save"
+              question="Save a file with an error?"
+              explain="Your text is saved as you typed it. Faultline cannot open the file until the error is fixed."
+              confirm="Save anyway"
+              onConfirm={saveFile}
+            />
+          )}
         </header>
         {from === "somebody" && !isChanged && (
           <p className="mt-4 text-words text-muted">
@@ -111,8 +132,18 @@ export function Editor({
             Look at it, change it. Nothing begins before you start it with your class.
           </p>
         )}
-        <div className="mt-4 empty:hidden">
-          <Problems problems={problems} />
+        <div role="status" className="grid gap-2 not-empty:mt-4">
+          {hasFailed && (
+            <Notice look="warn" title="Your changes are not saved">
+              This browser’s storage is full or blocked. Press Save to download the lesson.
+            </Notice>
+          )}
+          {isCopy && (
+            <Notice title="This lesson was changed in another tab">
+              You are now editing a copy. Both versions are in your list of lessons.
+            </Notice>
+          )}
+          {view !== "file" && fileNotices}
         </div>
         <div className="mt-7 grid flex-1 grid-cols-[minmax(0,1fr)] gap-x-10.5 gap-y-6 pb-8 lg:grid-cols-[14.75rem_minmax(0,1fr)]">
           <div>
@@ -127,12 +158,13 @@ export function Editor({
             />
             <p className="mt-4 px-4 text-label text-muted">{lesson.minutes} minutes in all.</p>
             <LanguageField lang={lang} onChange={(next) => change({ do: "lang", lang: next })} />
-            <p role="status" className="px-4 text-label text-muted">
-              {keeps === false && "This browser keeps nothing: save it as a file."}
-            </p>
           </div>
           <article className="max-w-[43.75rem] text-lead leading-[1.42] tracking-[-0.02em] text-muted lg:text-[1.6875rem]">
-            {view === "file" && <FileView lesson={lesson} change={change} />}
+            {view === "file" && (
+              <FileView text={fileText()} lang={lang} onChange={(text) => dispatch({ do: "file", text })}>
+                {fileNotices}
+              </FileView>
+            )}
             {view === "add" &&
               (lesson.acts.length < actsMost ? (
                 <AddAct
@@ -207,39 +239,6 @@ function NameField({
       className="-mx-2 w-[calc(100%+1rem)] rounded-xl bg-transparent px-2 text-[min(2.625rem,9vw)] leading-tight font-strong tracking-display hover:bg-sunken"
     />
   );
-}
-
-const keepAfterMs = 300;
-
-/**
- * Keeps what is changed in this browser, and in the address, so that a page loaded again goes on with it. `keepNow` does
- * so without the pause, for whoever puts something else into the address.
- */
-function useKept(id: string, lesson: Mended["lesson"], isChanged: boolean) {
-  const [keeps, setKeeps] = useState<boolean | null>(null);
-  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
-  const keep = useCallback(() => {
-    const isKept = keepLesson({ id, lesson });
-    setKeeps(isKept);
-    if (isKept) history.replaceState(null, "", `/lesson?kept=${id}`);
-  }, [id, lesson]);
-  useEffect(() => {
-    if (!isChanged) return;
-    timer.current = setTimeout(keep, keepAfterMs);
-    // The pause must not cost the last change.
-    const onLeaving = () => keepLesson({ id, lesson });
-    window.addEventListener("pagehide", onLeaving);
-    return () => {
-      clearTimeout(timer.current);
-      window.removeEventListener("pagehide", onLeaving);
-    };
-  }, [id, lesson, keep, isChanged]);
-
-  function keepNow(): void {
-    clearTimeout(timer.current);
-    if (isChanged) keep();
-  }
-  return { keeps, keepNow };
 }
 
 /** Letters of any script, and no character that a disk would refuse. */

@@ -1,46 +1,34 @@
 "use client";
-import { useState } from "react";
-import type { Lesson } from "@/lib/lesson/schema";
+import type { ReactNode } from "react";
 import { type Problem, stepsOf } from "@/lib/scenario/problem";
-import { fileOf, lessonIn } from "@/lib/tools/lesson/lesson-file";
 import { Notice } from "../_kit/notice";
-import type { LessonChange } from "./draft";
 
 /** The file itself, for whoever wants to say more than the sentences do. */
 export function FileView({
-  lesson,
-  change,
+  text,
+  lang,
+  onChange,
+  children,
 }: {
-  readonly lesson: Lesson;
-  readonly change: (change: LessonChange) => void;
+  readonly text: string;
+  readonly lang: string;
+  readonly onChange: (text: string) => void;
+  /** Notices go below the field, so that it does not move while the user types. */
+  readonly children: ReactNode;
 }) {
-  // While somebody types, what they typed stands there, and not what was made of it.
-  const [typed, setTyped] = useState<string | null>(null);
-  const [problem, setProblem] = useState<string | null>(null);
-  const [isClean, setClean] = useState(true);
-  function type(text: string): void {
-    setTyped(text);
-    const read = lessonIn(new TextEncoder().encode(text));
-    setProblem(read.ok ? null : read.error);
-    setClean(read.ok && read.value.problems.length === 0);
-    if (read.ok) change({ do: "file", ...read.value });
-  }
   return (
     <div className="text-words tracking-normal text-text">
       <textarea
         aria-label="The lesson as a file"
         spellCheck={false}
-        lang={lesson.lang ?? "en"}
-        value={typed ?? fileOf(lesson)}
-        onBlur={() => {
-          if (isClean) setTyped(null);
-        }}
-        onChange={({ target }) => type(target.value)}
+        lang={lang}
+        value={text}
+        onChange={({ target }) => onChange(target.value)}
         className="block h-[min(60dvh,44rem)] w-full resize-y rounded-2xl border border-outline bg-surface p-4 font-mono text-note leading-relaxed"
       />
-      <p role="status" className="mt-2 min-h-6 text-label">
-        {problem}
-      </p>
+      <div role="status" className="mt-2 grid gap-2">
+        {children}
+      </div>
     </div>
   );
 }
@@ -51,7 +39,7 @@ const shownMost = 6;
 const shortly = ({ expected }: Problem) =>
   expected.replace(/, one of .*$/s, "").replace(/^expected \w+, found nothing$/, "nothing stands there");
 
-/** The fields of a file that were invalid. Each has been replaced by a valid value. */
+/** The fields of a file that were invalid. */
 export function Problems({ problems }: { readonly problems: readonly Problem[] }) {
   if (problems.length === 0) return null;
   const more = problems.length - shownMost;
@@ -70,7 +58,10 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
         ))}
       </ul>
       {more > 0 && <p>And {more} more.</p>}
-      <p>What works stands there now.</p>
+      <p>
+        Capitals, types and lengths were corrected where possible. Anything else is left out, set to its
+        default or shown as “(missing)”. You can correct it under File.
+      </p>
     </Notice>
   );
 }

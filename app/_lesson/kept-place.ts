@@ -1,11 +1,8 @@
-/** Where this browser keeps lessons. */
-export const place = "faultline-lessons";
+import { draftIds, readItem } from "../_drafts/storage";
+
+/** Earlier releases stored all lessons as one array under this key. */
+export const legacyKey = "faultline-lessons";
 
 export function hasKept(): boolean {
-  try {
-    return localStorage.getItem(place) !== null;
-  } catch {
-    // Some browsers refuse even to be asked.
-    return false;
-  }
+  return draftIds("lesson").length > 0 || readItem(legacyKey) !== null;
 }

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { keptLessons, lessonInLink } from "../../app/_lesson/kept";
+import { keptLessons } from "../../app/_lesson/kept";
+import { lessonInLink } from "../../app/_lesson/link";
 import { lessonIn } from "../../lib/tools/lesson/lesson-file";
 import { released, releasesSince } from "./released";
 

@@ -1,0 +1,38 @@
+import { err, ok, type Result } from "@/lib/kernel/result";
+import { type Mended, mendedLesson } from "@/lib/lesson/mended";
+import { lessonVersion, plainLesson } from "@/lib/lesson/read";
+import type { Lesson } from "@/lib/lesson/schema";
+import { limits } from "@/lib/protocol/limits";
+import { readSource } from "@/lib/tools/lesson/lesson-file";
+import { fromFragment, toFragment } from "../_kit/fragment";
+
+/** The first character says how the rest is written, so that a later version can still read it. */
+const written = "1";
+
+/** A whole lesson as an address: compressed, and never sent to any server. */
+export function linkOf(lesson: Lesson): Promise<string> {
+  return linkTo({ version: lessonVersion, ...plainLesson(lesson) });
+}
+
+/** A link to unvalidated lesson data, or to the text of a YAML file. */
+export async function linkTo(plain: unknown): Promise<string> {
+  const link = new URL("/lesson", location.href);
+  link.hash = `${written}${await toFragment(plain)}`;
+  return link.href;
+}
+
+/** Reads the fragment of such an address; the error is a sentence for whoever opened it. */
+export async function lessonInLink(
+  fragment: string,
+): Promise<Result<Mended & { readonly source?: string }, string>> {
+  if (!fragment.startsWith(written)) return err("This link was made by a newer version of Faultline.");
+  try {
+    // Escaping a file's text as JSON can double its size.
+    const content = await fromFragment(fragment.slice(1), 2 * limits.lessonBytes);
+    if (typeof content !== "string") return mendedLesson(content);
+    const read = readSource(content);
+    return read.ok ? ok({ ...read.value, source: content }) : read;
+  } catch {
+    return err("This link is incomplete. Ask for it again, and copy all of it.");
+  }
+}
