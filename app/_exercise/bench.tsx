@@ -125,8 +125,10 @@ export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, 
       )}
       {current?.output !== undefined && <ConsoleOutput lines={current.output} />}
       {merges.length > 1 && <MergeSteps count={merges.length} at={step} onGo={setMerge} />}
-      <Told played={shown.played} />
-      {storage}
+      <div className="flex flex-wrap items-start justify-between gap-x-8 gap-y-3">
+        <Told played={shown.played} />
+        {storage}
+      </div>
       <footer className="mt-auto flex items-end gap-x-8 gap-y-3 max-lg:sticky max-lg:bottom-0 max-lg:flex-col max-lg:items-stretch max-lg:bg-canvas max-lg:py-3">
         <p className="min-w-0 flex-1 text-lead max-lg:text-words" aria-live="polite">
           <Verdict exercise={exercise} judged={judged} isCured={isCured} isOpen={seed !== null} />
