@@ -1,7 +1,15 @@
 import type { GeoProjection } from "d3-geo";
 import { isBetween } from "./crack";
 import { type Name, overlap, type PlacedName, placeNames } from "./names";
-import { type MapCity, type MapLink, type MapSide, markReach, markScale, type Room } from "./parts";
+import {
+  type MapCity,
+  type MapLink,
+  type MapSide,
+  markReach,
+  markScale,
+  mostSides,
+  type Room,
+} from "./parts";
 import { type Box, type CitySpot, type Frame, placeMarks, pointsOn, projectionFor } from "./place";
 import {
   aloneIn,
@@ -28,8 +36,6 @@ export type Layout = {
   readonly gap: number;
 };
 
-/** More parts than this are no rift any more: the map stays whole, and its cut links say it. */
-const mostSides = 4;
 /** Radius of the hole where one city held everything, in heights of a city's name. */
 const holeReach = 5.2;
 

@@ -4,7 +4,7 @@ import type { CityPicture } from "@/lib/protocol/lab/lesson";
 import type { PodPicture, SitePicture } from "@/lib/protocol/lab/picture";
 import { isHere } from "@/lib/protocol/view";
 import { siteSentence, siteStateIn } from "../_site/site-state";
-import type { MapCity, MapLink, MapSide } from "./parts";
+import { type MapCity, type MapLink, type MapSide, mostSides } from "./parts";
 
 type MapFacts = {
   readonly cities: readonly MapCity[];
@@ -30,6 +30,7 @@ export function mapOf(cities: readonly CityPicture[], pod: PodPicture | null): M
   // Whoever can save nothing leads nobody, whatever it still believes.
   const silent = pod.sides.flatMap((side) => (side.canWrite ? [] : side.cities));
   const isOut = pod.outage !== null && pod.outage.firstOkMs === null;
+  const cutOff = undrawnSides(pod);
   const isOneOfFew = (site: SitePicture) =>
     isLed &&
     !isOut &&
@@ -45,6 +46,7 @@ export function mapOf(cities: readonly CityPicture[], pod: PodPicture | null): M
         says: `${isMember(site, pod) ? siteSentence(site, pod.view) : `${site.city}, customer`}${botWords(bots.has(site.id))}`,
         isBot: bots.has(site.id),
         ...(isOneOfFew(site) && isHere(site) && !site.isUnreachable ? { label: `${site.city} leads` } : {}),
+        ...(cutOff.includes(site.id) && { state: "suspect" as const, label: `${site.city} cut off` }),
       })),
       ...customers.map((city) => ({
         ...placeOf({ ...city, id: city.site }),
@@ -74,6 +76,13 @@ export function leadersOf(pod: PodPicture): readonly string[] {
   if (sides.length > 0) return sides.flatMap(({ leaders }) => leaders);
   if (pod.view.primary !== null) return [pod.view.primary];
   return pod.sites.filter(({ role, status }) => role === "primary" && status !== "empty").map(({ id }) => id);
+}
+
+/** With more sides than a rift can show, the cities outside the largest side are marked one by one. */
+function undrawnSides({ sides }: PodPicture): readonly string[] {
+  if (sides.length <= mostSides) return [];
+  const [, ...smaller] = sides.toSorted((a, b) => b.cities.length - a.cities.length);
+  return smaller.flatMap(({ cities }) => cities);
 }
 
 /** A customer whose site is gone goes to the nearest living one that takes writes, once there is one. */

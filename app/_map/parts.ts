@@ -71,3 +71,6 @@ export const markReach: Record<SiteState, number> = {
   dead: 10,
   empty: 8.6,
 };
+
+/** More parts than this are no rift any more: the map stays whole, and its cut links say it. */
+export const mostSides = 4;

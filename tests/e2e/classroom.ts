@@ -10,8 +10,7 @@ import { type LabServer, startLabServer } from "./lab-server";
 import { siteOf } from "./tabs";
 
 /**
- * A browser in a network namespace of its own, on plain http. Taking its link down stops WebSockets and WebRTC alike,
- * which Playwright's offline switch does not.
+ * A browser in a network namespace of its own, on plain http. Taking its link down stops WebSockets and WebRTC alike.
  */
 export type Phone = {
   /** The tab that was opened last. */

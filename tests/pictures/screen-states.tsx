@@ -198,6 +198,19 @@ const labs: Readonly<Record<string, LabPicture>> = {
     lesson: aLesson(3, { step: "explain" }, [...results.slice(0, 3), { result: manySides }]),
     pods: [aPod([leader, ...copies])],
   }),
+  "screen-rift-many-sides": aLab({
+    lesson: aLesson(3),
+    pods: [
+      aPod(
+        fourteen.map((id) => aSite(id, { role: "primary" })),
+        {
+          sides: [aSide("The rest", north, { leaders: north }), ...south.map((id) => aSide(id, [id]))],
+          cutSinceMs: 22_000,
+        },
+        "yjs",
+      ),
+    ],
+  }),
   "screen-calm": aLab({ lesson: aLesson(1), pods: [aPod([leader, ...copies])] }),
   "screen-learners": aLab({ lesson: aLesson(5), pods: [fiveDecide] }),
   "screen-failover-result": aLab({

@@ -1,0 +1,17 @@
+import { expect, test } from "vitest";
+import { mapOf } from "../../../../app/_map/of-lab";
+import { aPod, aSide, aSite, fourteen } from "../../../pictures/a-lab";
+
+test("a partition with too many sides for a rift still shows who is cut off", () => {
+  const [offline, online] = [fourteen.slice(0, 6), fourteen.slice(6)];
+  const sides = [...offline.map((id) => aSide(id, [id])), aSide("The rest", online)];
+  const { cities } = mapOf(
+    [],
+    aPod(
+      fourteen.map((id) => aSite(id)),
+      { sides },
+      "yjs",
+    ),
+  );
+  expect(cities.filter(({ label }) => label?.endsWith("cut off")).map(({ id }) => id)).toEqual(offline);
+});
