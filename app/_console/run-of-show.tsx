@@ -353,6 +353,7 @@ function resultWords(act: ActPicture): string | null {
   const result = classResultOf(act.result, act.does);
   if (result.missing !== undefined) return `${result.lostWrites} lost so far`;
   if (result.lostWrites > 0) return `${result.lostWrites} lost`;
+  if (result.backgroundLost > 0) return `${result.backgroundLost} lost (background)`;
   if (result.unknownWrites !== undefined) return `${result.unknownWrites} unknown`;
   // Where nobody took over, the time until somebody helped is what is remembered.
   return result.phases === null && result.downMs > 0 ? `${seconds(result.downMs)} down` : "nothing lost";
