@@ -131,6 +131,7 @@ function begin(
   if (act === undefined) {
     return ok({ state: { ...state, run: null, isOver: true }, commands: [{ do: "disband" }] });
   }
+  // The site with the lowest counts becomes primary, so -1 hands the role to the one that the earlier act promoted.
   const promoted = state.results[act.compareWith ?? ""]?.result?.failover?.to;
   const known = here.map((city) => ({
     ...city,

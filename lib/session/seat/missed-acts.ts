@@ -26,6 +26,7 @@ export function createMissedActs(
   onChange: () => void,
 ): MissedActs {
   const { untilAnswered } = connection;
+  /** Pods whose upload and outcome are already queued. */
   const begun = new Set<PodId>();
   const outcomes: MissedAct[] = [];
   let work: Promise<void> = Promise.resolve();

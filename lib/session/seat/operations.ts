@@ -16,7 +16,7 @@ export type SeatOperations = {
   readonly lines: () => readonly OpLine[];
   /** False once the oldest have been dropped. */
   readonly hasAllLines: () => boolean;
-  /** How many of the student's writes were acknowledged since this time on the page's clock. */
+  /** How many acknowledged writes the student has made since this time on the page's clock. */
   readonly savedSince: (ms: number) => number;
 };
 
