@@ -40,6 +40,8 @@ export function conduct(lesson: Lesson, state: LessonState, event: LessonEvent):
       if (index === -1) return err(`This lesson has no act ${event.id}.`);
       return begin(lesson, going(state, event.atMs), event, index, event.step);
     }
+    case "takeaway":
+      return showTakeaway(lesson, state, event.show);
     case "tick":
       return ok(ticked(lesson, state, event));
     case "answer":
@@ -109,6 +111,13 @@ function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">):
   }
 }
 
+function showTakeaway(lesson: Lesson, state: LessonState, show: boolean): Result<LessonTurn, string> {
+  const { run } = state;
+  if (run?.step !== "explain") return err("The takeaway comes after an act's result.");
+  if (lesson.acts[run.index]?.takeaway === undefined) return err("This act has no takeaway.");
+  return ok(quiet({ ...state, run: { ...run, showsTakeaway: show } }));
+}
+
 function back(lesson: Lesson, state: LessonState, event: LessonEventOf<"back">): Result<LessonTurn, string> {
   const { run, isOver } = state;
   if (run === null) {
@@ -152,6 +161,7 @@ function begin(
     hasLeaderFailed: false,
     sentAway: [],
     isOffScript: false,
+    showsTakeaway: false,
   };
   return ok({
     state: {

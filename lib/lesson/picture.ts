@@ -4,7 +4,7 @@ import { promisedAnswers } from "./answers";
 import { offlineForMs } from "./by-hand";
 import { citiesIn } from "./formation";
 import { type Act, type Gate, type Lesson, languageOf } from "./schema";
-import type { ActRun, LessonState, Progress } from "./state";
+import { type ActRun, isTakeawayNext, type LessonState, type Progress } from "./state";
 import { systemWords } from "./system-words";
 import { goesOnAt, isOutOfReach, savedSince } from "./ticking";
 import { nextWords, soonWords, untilWords } from "./words";
@@ -34,6 +34,7 @@ export function lessonPicture(
         : {
             ...{ index: run.index, id: act.id, step: run.step },
             sinceMs: Math.max(0, run.sinceMs - now.podBeganMs),
+            ...(run.showsTakeaway && { showsTakeaway: true }),
             task: taskOf(act),
             question: act.predict && {
               ask: act.predict.ask,
@@ -85,6 +86,7 @@ export function teacherPicture(lesson: Lesson, state: LessonState): Omit<Teacher
   return {
     say: run === null || act === undefined ? aside : sayOf(act, run, state),
     next: nextWords(lesson, state),
+    ...(run !== null && act !== undefined && isTakeawayNext(act, run) && { isTakeawayNext: true }),
     counts: act === undefined ? [] : countsOf(act, state),
     ...(source !== null && { functions: [...functionsIn(state, source.id)] }),
     ...(run?.step === "predict" && citiesIn(run.formation) < (act?.cities ?? 0) && { meantFor: act?.cities }),
@@ -100,6 +102,7 @@ const requests: Readonly<Record<HandStep["do"], string>> = {
 };
 
 function sayOf(act: Act, run: ActRun, { results }: LessonState): string {
+  if (run.showsTakeaway && act.takeaway !== undefined) return act.takeaway.text;
   const measured = results[act.id];
   const result = run.step === "explain" && measured?.round === run.round ? measured.result : null;
   if (result?.isTooShort === true) return "That was too short to tell who was right. Shall we play it again?";
@@ -127,6 +130,7 @@ function actPicture(act: Act, state: LessonState, isNow: boolean): ActPicture {
   const isShown = measured !== undefined && (!isPlaying || measured.round === state.run?.round);
   const isTold = isShown && measured.result.truth !== null && (!isNow || state.run?.step === "explain");
   const whyNot = isTold ? reasonsIn(act, measured.result.truth) : null;
+  const isExplained = isNow ? state.run?.step === "explain" : isShown;
   return {
     ...{ id: act.id, title: act.title, minutes: act.minutes },
     system: (isShown ? measured.result.system?.words : undefined) ?? systemWords(act.cluster, act.runs),
@@ -136,6 +140,7 @@ function actPicture(act: Act, state: LessonState, isNow: boolean): ActPicture {
     result: isShown ? measured.result : null,
     expected: isTold ? countsOf(act, state) : null,
     ...(whyNot !== null && { whyNot }),
+    ...(isExplained && act.takeaway !== undefined && { takeaway: act.takeaway }),
   };
 }
 

@@ -1,7 +1,7 @@
 import * as z from "zod/mini";
 import { clusterPatchSchema, clusterSchema } from "../protocol/cluster";
 import { type NodeId, nodeIdSchema, siteIdSchema } from "../protocol/ids";
-import { actTaskSchema, type HandStep } from "../protocol/lab/lesson";
+import { actTaskSchema, type HandStep, takeawaySchema } from "../protocol/lab/lesson";
 import { measureNames } from "../protocol/lab/measures";
 import { limits } from "../protocol/limits";
 import { type Verb, verbSchema } from "../protocol/verb";
@@ -158,6 +158,7 @@ const actSchema = z.strictObject({
   seeMs: z._default(waitMs, 20_000),
   heal: z._default(z.boolean(), true),
   result: z._default(z.enum(["failover", "merge", "systems"]), "systems"),
+  takeaway: z.optional(takeawaySchema),
   expect: z._default(z.array(z.union([measureExpectation, expectSchema])).check(z.maxLength(100)), []),
 });
 export type Act = z.infer<typeof actSchema>;
@@ -172,6 +173,10 @@ export const lessonSchema = z.strictObject({
   name: title,
   lang: z.optional(lang),
   minutes,
+  /** The terms under which the catalogue lists the lesson. */
+  topics: z.optional(z.array(title).check(z.maxLength(20))),
+  /** What students should be able to do afterwards. */
+  objectives: z.optional(z.array(text).check(z.maxLength(20))),
   acts: z.array(actSchema).check(z.minLength(1), z.maxLength(30)),
 });
 export type Lesson = z.infer<typeof lessonSchema>;

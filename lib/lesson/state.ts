@@ -12,6 +12,7 @@ import {
 import type { Verb } from "../protocol/verb";
 import type { Formation } from "./formation";
 import type { PlacedSite, Places } from "./places";
+import type { Act } from "./schema";
 
 const atMs = z.number();
 const count = z.int().check(z.gte(0));
@@ -54,6 +55,7 @@ export const lessonEventSchema = z.discriminatedUnion("type", [
   /** Past the rest of this act. */
   z.object({ type: z.literal("skip"), atMs, here }),
   z.object({ type: z.literal("act"), atMs, here, id: z.string(), step: actStepSchema }),
+  z.object({ type: z.literal("takeaway"), show: z.boolean() }),
   z.object({ type: z.literal("tick"), atMs, progress: progressSchema }),
   z.object({ type: z.literal("answer"), seat: seatIdSchema, index: count }),
   /** Withdraws a seat's prediction. Only in logs of format 2 and earlier. */
@@ -79,6 +81,8 @@ export type ActRun = {
   /** Counts acts begun, repeated ones too: names this one among all. */
   readonly round: number;
   readonly step: ActStep;
+  /** Within the step `explain`: the takeaway has replaced the result. */
+  readonly showsTakeaway: boolean;
   readonly sinceMs: number;
   readonly formation: Formation;
   readonly sites: readonly PlacedSite[];
@@ -162,3 +166,7 @@ export type LessonCommand =
 
 /** The state after an event, and what has to be done now. */
 export type LessonTurn = { readonly state: LessonState; readonly commands: readonly LessonCommand[] };
+
+export function isTakeawayNext({ takeaway }: Act, { step, showsTakeaway }: ActRun): boolean {
+  return step === "explain" && takeaway !== undefined && !showsTakeaway;
+}

@@ -3,6 +3,7 @@ import { unreachable } from "../kernel/assert";
 import type { HandStep } from "../protocol/lab/lesson";
 import { type Act, type BreakVerb, isByHand, type Lesson, type PlacedVerb } from "./schema";
 import type { ActRun, LessonState } from "./state";
+import { isTakeawayNext } from "./state";
 
 /** What Next does now, in words for the teacher. */
 export function nextWords(lesson: Lesson, { run, isOver }: Pick<LessonState, "run" | "isOver">): string {
@@ -19,7 +20,7 @@ export function nextWords(lesson: Lesson, { run, isOver }: Pick<LessonState, "ru
     case "see":
       return act.heal && act.break.length > 0 ? "Heal, and show what happened" : "Show what happened";
     case "explain":
-      return beginWords(lesson, run.index + 1);
+      return isTakeawayNext(act, run) ? "Show the takeaway" : beginWords(lesson, run.index + 1);
     default:
       return unreachable(run.step);
   }

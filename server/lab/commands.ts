@@ -127,6 +127,7 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     case "next":
     case "back":
     case "skip":
+    case "takeaway":
     case "act":
     case "choose":
     case "stop":

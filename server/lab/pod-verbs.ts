@@ -25,7 +25,7 @@ export type PodVerb = Exclude<CommandVerb, { do: ClassVerbName }>;
 /** These concern the whole class, whatever pods it has. */
 export const classVerbs = [
   ...["freeze", "unfreeze", "lock", "unlock", "phase"],
-  ...["next", "back", "skip", "act", "choose", "stop", "go", "addBots"],
+  ...["next", "back", "skip", "takeaway", "act", "choose", "stop", "go", "addBots"],
 ] as const satisfies readonly CommandVerb["do"][];
 type ClassVerbName = (typeof classVerbs)[number];
 

@@ -24,6 +24,7 @@ const others: Readonly<Record<Exclude<CommandVerb["do"], FaultName>, string>> = 
   addBots: "So many more cities, run by the server.",
   next: "A lesson's next step, whatever it is.",
   back: "The lesson's step before this one.",
+  takeaway: "Shows the act's takeaway in place of its result, or the result again.",
   skip: "Past the rest of a lesson's act.",
   act: "To a step of any act of the lesson, its first where none is named.",
   choose: "The merge function that the class runs, where it has written one: `code` is its text.",

@@ -41,6 +41,8 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   z.strictObject({ do: z.literal("next") }),
   z.strictObject({ do: z.literal("back") }),
   z.strictObject({ do: z.literal("skip") }),
+  /** Switches between an act's result and its takeaway. Separate from `next`, which scripts rely on to take four steps. */
+  z.strictObject({ do: z.literal("takeaway"), show: z._default(z.boolean(), true) }),
   z.strictObject({
     do: z.literal("act"),
     id: z.string().check(z.maxLength(64)),

@@ -161,6 +161,13 @@ export function ledAfterMs({ noticedMs, decidedMs }: NonNullable<ActResult["phas
   return noticedMs + decidedMs;
 }
 
+/** The concept that an act teaches: its name and a one-sentence definition. */
+export const takeawaySchema = z.strictObject({
+  term: z.string().check(z.minLength(1), z.maxLength(100)),
+  text: text.check(z.minLength(1)),
+});
+export type Takeaway = z.infer<typeof takeawaySchema>;
+
 export const actPictureSchema = z.object({
   id: z.string(),
   title: text,
@@ -181,6 +188,8 @@ export const actPictureSchema = z.object({
   expected: z.nullable(z.array(count)),
   /** Why each answer that was not true is wrong, told with `expected`; an empty one says nothing. */
   whyNot: z.optional(z.array(text)),
+  /** Sent only once the act has reached its result, since it often gives away the answer. */
+  takeaway: z.optional(takeawaySchema),
 });
 export type ActPicture = z.infer<typeof actPictureSchema>;
 
@@ -197,6 +206,8 @@ export const lessonPictureSchema = z.object({
       index: count,
       id: z.string(),
       step: actStepSchema,
+      /** Within the step `explain`: the takeaway has replaced the result. */
+      showsTakeaway: z.optional(z.literal(true)),
       /** When the step began, ms on the pod's clock. */
       sinceMs: z.number(),
       task: actTaskSchema,
@@ -231,6 +242,8 @@ export const teacherPictureSchema = z.object({
   say: text,
   /** What Next does now: "Cut off the leader". */
   next: text,
+  /** The Next button should send `takeaway` instead of `next`. */
+  isTakeawayNext: z.optional(z.literal(true)),
   /** How many chose each answer so far. */
   counts: z.array(count),
   /** Who is here and has not yet done what the act asks, bots left out; everybody before anything is asked. */

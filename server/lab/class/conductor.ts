@@ -16,6 +16,7 @@ import { createResults } from "./results";
 type Lead =
   | { readonly type: "next" | "back" | "skip" | "stop" | "go" }
   | { readonly type: "act"; readonly id: string; readonly step: LessonEventOf<"act">["step"] }
+  | LessonEventOf<"takeaway">
   | { readonly type: "choose"; readonly code: string };
 
 /** Leads a class through its lesson in real time, with real pods. */
@@ -164,6 +165,8 @@ export function createConductor(options: ConductorOptions): Conductor {
   function eventOf(lead: Lead): LessonEvent {
     const atMs = clock.wall();
     switch (lead.type) {
+      case "takeaway":
+        return lead;
       case "stop":
       case "go":
         return { type: lead.type, atMs };
