@@ -84,6 +84,7 @@ function addressIn(href: string): string | null {
   const [, file, place = ""] = /^([\w-]+\.md)(#.*)?$/.exec(href) ?? [];
   const topic = topicNames.find((name) => topics[name].file === file);
   if (topic !== undefined) return `${addressOf(topic)}${place}`;
+  if (href.startsWith("/solo?")) return href.replace("/solo", pageAt("solo"));
   return href.startsWith("../") ? null : href;
 }
 

@@ -8,6 +8,7 @@ import { join } from "node:path";
 export const topics = {
   "": { file: "README.md", title: "The lab" },
   "hands-on": { file: "hands-on.md", title: "Hands-on faults" },
+  glossary: { file: "glossary.md", title: "Glossary" },
   presets: { file: "presets.md", title: "Presets" },
   merging: { file: "merging.md", title: "Merging" },
   scripting: { file: "scripting.md", title: "Scripting" },

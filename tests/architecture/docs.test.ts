@@ -56,6 +56,8 @@ test("every link of README and docs leads somewhere", () => {
     ...files.map((file) => join(folder, file)),
   ].flatMap((from) =>
     [...readFileSync(from, "utf8").matchAll(/\]\(([^)\s]+)\)/g)].flatMap(([, link = ""]) => {
+      // The glossary's own test checks its examples.
+      if (link.startsWith("/solo?")) return [];
       const [path = "", place] = link.split("#");
       const to = path === "" ? from : join(from, "..", path);
       const isThere = existsSync(to) && (place === undefined || placesOf(to).includes(place));

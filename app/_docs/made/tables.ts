@@ -6,6 +6,7 @@ import { settingTexts } from "@/lib/protocol/settings";
 import type { DataType } from "@/lib/protocol/site/replicated-op";
 import { capital } from "@/lib/protocol/words";
 import { stateWords } from "../../_site/site-state";
+import { glossaryTables } from "./glossary";
 import { code, list, plain, table, withCode } from "./markdown";
 import { presetSheets, presetTable } from "./presets";
 import { verbTable } from "./verbs";
@@ -34,6 +35,7 @@ const named = (heads: readonly string[], texts: Readonly<Record<string, string>>
 
 /** What the docs say of the code, made from it. */
 const tables = {
+  glossary: glossaryTables,
   "presets in short": presetTable,
   presets: presetSheets,
   "lesson facts": () =>

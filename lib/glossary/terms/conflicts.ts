@@ -1,0 +1,84 @@
+import type { Term } from "../term";
+
+export const conflictsTerms = [
+  {
+    id: "write-conflict",
+    name: "Write conflict",
+    definition: "Two writes change the same data, and neither had seen the other.",
+    synonyms: ["concurrent writes"],
+    example: { scenario: "a8-siblings" },
+  },
+  {
+    id: "lww",
+    name: "Last-write-wins",
+    definition:
+      "Of two conflicting writes, the one with the later timestamp is kept and the other is silently discarded.",
+    synonyms: ["LWW", "last writer wins"],
+    example: { scenario: "votes-lww" },
+  },
+  {
+    id: "lost-update",
+    name: "Lost update",
+    definition: "Two clients read a value and write back a change, and one change overwrites the other.",
+    synonyms: [],
+    example: { scenario: "a6-lww-lost-update" },
+  },
+  {
+    id: "crdt",
+    name: "CRDT",
+    definition: "A data type whose replicas merge concurrent updates in any order and reach the same result.",
+    synonyms: ["conflict-free replicated data type"],
+    example: { scenario: "votes-crdt" },
+  },
+  {
+    id: "version-vector",
+    name: "Version vector",
+    definition:
+      "One counter per site, which shows whether one write had seen another or the two were concurrent.",
+    synonyms: ["vector clock"],
+    example: { scenario: "a8-siblings" },
+  },
+  {
+    id: "siblings",
+    name: "Siblings",
+    definition: "Concurrent versions of a value that the database keeps until the application merges them.",
+    synonyms: ["multi-value register"],
+    example: { scenario: "a8-settled-by-hand" },
+  },
+  {
+    id: "merge-function",
+    name: "Merge function",
+    definition:
+      "Application code that combines conflicting versions, and must give the same result at every replica.",
+    synonyms: ["conflict resolution"],
+    example: { scenario: "cart-by-rules" },
+  },
+  {
+    id: "tombstone",
+    name: "Tombstone",
+    definition: "A record of a deletion, kept so that another replica does not bring the item back.",
+    synonyms: [],
+    example: { scenario: "a9-resurrected" },
+  },
+  {
+    id: "escrow",
+    name: "Escrow",
+    definition: "Each site may spend only its own share of a limited stock, so the total is never exceeded.",
+    synonyms: ["bounded counter"],
+    example: { scenario: "a10-prevented" },
+  },
+  {
+    id: "clock-skew",
+    name: "Clock skew",
+    definition: "The difference between two servers’ clocks, which can make an earlier write look later.",
+    synonyms: [],
+    example: { scenario: "a7-clock-skew" },
+  },
+  {
+    id: "hybrid-logical-clock",
+    name: "Hybrid logical clock",
+    definition: "A clock that follows real time but never falls behind a timestamp that it has seen.",
+    synonyms: ["HLC"],
+    example: { scenario: "fast-clock-lww-hlc" },
+  },
+] as const satisfies readonly Term[];

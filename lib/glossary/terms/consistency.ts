@@ -1,0 +1,115 @@
+import type { Term } from "../term";
+
+export const consistencyTerms = [
+  {
+    id: "network-partition",
+    name: "Network partition",
+    definition: "A network failure that splits running servers into groups that cannot reach each other.",
+    synonyms: ["partition", "netsplit"],
+    example: { scenario: "split-brain-prevented" },
+  },
+  {
+    id: "cap-theorem",
+    name: "CAP theorem",
+    definition:
+      "During a partition, a system cannot both answer every request on every side and stay linearizable.",
+    synonyms: ["CAP"],
+    example: { lesson: "carts", act: "one-seat-one-owner" },
+  },
+  {
+    id: "linearizability",
+    name: "Linearizability",
+    definition:
+      "The system behaves like a single copy: a read reflects every write that finished before it began.",
+    synonyms: ["linearizable", "strong consistency"],
+    example: { scenario: "a3-prevented" },
+  },
+  {
+    id: "eventual-consistency",
+    name: "Eventual consistency",
+    definition: "Replicas may disagree for a while, but converge once they have exchanged all writes.",
+    synonyms: ["convergence"],
+    example: { scenario: "votes-crdt" },
+  },
+  {
+    id: "stale-read",
+    name: "Stale read",
+    definition: "A read that returns an old value although a newer write has already been acknowledged.",
+    synonyms: [],
+    example: { scenario: "a3-stale-read" },
+  },
+  {
+    id: "read-your-writes",
+    name: "Read-your-writes",
+    definition: "The guarantee that a client always sees its own earlier writes.",
+    synonyms: ["read-after-write"],
+    example: { scenario: "a4-own-write-missing" },
+  },
+  {
+    id: "monotonic-reads",
+    name: "Monotonic reads",
+    definition: "The guarantee that a client never sees older data than it has seen before.",
+    synonyms: [],
+    example: { scenario: "a5-back-in-time" },
+  },
+  {
+    id: "session-token",
+    name: "Session token",
+    definition:
+      "A record of what a client has written and read, which a replica must catch up with before it answers.",
+    synonyms: ["session consistency"],
+    example: { scenario: "a4-prevented" },
+  },
+  {
+    id: "quorum",
+    name: "Quorum",
+    definition:
+      "The number of replicas that must answer: if R + W > N, every read overlaps every acknowledged write.",
+    synonyms: ["R + W > N", "leaderless replication"],
+    example: { scenario: "a16-prevented" },
+  },
+  {
+    id: "sloppy-quorum",
+    name: "Sloppy quorum",
+    definition: "Other servers stand in for unreachable replicas, so writes succeed but reads may miss them.",
+    synonyms: [],
+    example: { lesson: "quorums", act: "stand-ins" },
+  },
+  {
+    id: "read-repair",
+    name: "Read repair",
+    definition: "A read that finds an outdated replica writes the newer value back to it.",
+    synonyms: [],
+    example: { scenario: "a16-partial-write-prevented" },
+  },
+  {
+    id: "consensus",
+    name: "Consensus",
+    definition:
+      "Servers agree on one order of writes, and make progress as long as a majority can communicate.",
+    synonyms: ["Raft", "Paxos"],
+    example: { lesson: "consensus", act: "leader-with-the-few" },
+  },
+  {
+    id: "majority",
+    name: "Majority",
+    definition: "More than half of the voting servers, which at most one side of a partition can have.",
+    synonyms: [],
+    example: { lesson: "consensus", act: "two-halves" },
+  },
+  {
+    id: "leader-election",
+    name: "Leader election",
+    definition:
+      "When the leader goes silent, a server with an up-to-date log asks a majority to vote for it.",
+    synonyms: ["election"],
+    example: { lesson: "consensus", act: "leader-freezes" },
+  },
+  {
+    id: "idempotence",
+    name: "Idempotence",
+    definition: "Repeating an operation has the same effect as doing it once, which makes retries safe.",
+    synonyms: ["idempotent", "idempotency key"],
+    example: { scenario: "a21-prevented" },
+  },
+] as const satisfies readonly Term[];

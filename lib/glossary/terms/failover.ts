@@ -1,0 +1,141 @@
+import type { Term } from "../term";
+
+export const failoverTerms = [
+  {
+    id: "high-availability",
+    name: "High availability",
+    definition: "Designing a service so that it keeps working, or recovers quickly, when a part of it fails.",
+    synonyms: ["HA"],
+    example: { lesson: "five-nines", act: "by-itself" },
+  },
+  {
+    id: "availability",
+    name: "Availability",
+    definition:
+      "The share of time in which a service works: 99.999% allows about five minutes of downtime a year.",
+    synonyms: ["uptime", "five nines"],
+    example: { lesson: "five-nines", act: "somebody-comes" },
+  },
+  {
+    id: "single-point-of-failure",
+    name: "Single point of failure",
+    definition: "A component whose failure stops the whole service, because nothing can replace it.",
+    synonyms: ["SPOF"],
+    example: { lesson: "active-passive-or-active-active", act: "one-server" },
+  },
+  {
+    id: "failover",
+    name: "Failover",
+    definition: "When the primary fails, a replica is promoted and clients are sent to it.",
+    synonyms: ["promotion"],
+    example: { scenario: "write-that-stayed" },
+  },
+  {
+    id: "switchover",
+    name: "Switchover",
+    definition: "A planned change of primary, in which the replica catches up first so that nothing is lost.",
+    synonyms: ["planned failover"],
+    example: { scenario: "switchover" },
+  },
+  {
+    id: "failback",
+    name: "Failback",
+    definition: "Returning the primary role to the original server after it has recovered.",
+    synonyms: [],
+    example: { scenario: "a13-flapping" },
+  },
+  {
+    id: "rpo",
+    name: "Recovery point objective",
+    definition: "The target for how much recent data a failure may cost, expressed as a length of time.",
+    synonyms: ["RPO"],
+    example: { scenario: "write-that-vanished" },
+  },
+  {
+    id: "rto",
+    name: "Recovery time objective",
+    definition: "The target for how long a service may be down after a failure.",
+    synonyms: ["RTO"],
+    example: { lesson: "five-nines", act: "a-copy-by-hand" },
+  },
+  {
+    id: "disaster-recovery",
+    name: "Disaster recovery",
+    definition: "Restoring a service at a distant site after a whole data centre is lost.",
+    synonyms: ["DR", "DR site"],
+    example: { scenario: "lost-disk" },
+  },
+  {
+    id: "heartbeat",
+    name: "Heartbeat",
+    definition: "A small message that a server sends at regular intervals to show that it is alive.",
+    synonyms: ["health check"],
+    example: { lesson: "detectors", act: "patient" },
+  },
+  {
+    id: "failure-detector",
+    name: "Failure detector",
+    definition:
+      "Declares a server dead when its heartbeats stop for too long, though it may only be slow or cut off.",
+    synonyms: ["failure detection", "failure timeout"],
+    example: { lesson: "detectors", act: "nervous" },
+  },
+  {
+    id: "flapping",
+    name: "Flapping",
+    definition: "Repeated needless failovers, usually because the failure timeout is too short.",
+    synonyms: ["false failover"],
+    example: { scenario: "a13-flapping" },
+  },
+  {
+    id: "split-brain",
+    name: "Split brain",
+    definition: "Two servers both act as the primary and accept writes that conflict.",
+    synonyms: ["dual primary"],
+    example: { scenario: "a2-split-brain" },
+  },
+  {
+    id: "fencing",
+    name: "Fencing",
+    definition: "Making sure that the old primary can no longer accept writes once it is replaced.",
+    synonyms: ["STONITH"],
+    example: { scenario: "a2-prevented" },
+  },
+  {
+    id: "lease",
+    name: "Lease",
+    definition: "Permission to act as the primary that expires unless it is renewed in time.",
+    synonyms: [],
+    example: { scenario: "split-brain-prevented" },
+  },
+  {
+    id: "epoch",
+    name: "Epoch",
+    definition:
+      "A number that rises with each new primary, so that messages from an old one can be rejected.",
+    synonyms: ["fencing token", "Raft term"],
+    example: { scenario: "paused-primary" },
+  },
+  {
+    id: "dns-failover",
+    name: "DNS failover",
+    definition:
+      "A host name is pointed at the new primary, but clients use the cached address until its TTL expires.",
+    synonyms: ["DNS TTL"],
+    example: { scenario: "a22-stale-route" },
+  },
+  {
+    id: "virtual-ip",
+    name: "Virtual IP",
+    definition: "An address that moves to the new primary, so that clients need no change.",
+    synonyms: ["VIP", "floating IP"],
+    example: { lesson: "routing", act: "by-address" },
+  },
+  {
+    id: "load-balancer",
+    name: "Load balancer",
+    definition: "A proxy that checks the servers’ health and forwards each request to one that can serve it.",
+    synonyms: ["reverse proxy"],
+    example: { lesson: "routing", act: "by-proxy" },
+  },
+] as const satisfies readonly Term[];
