@@ -7,20 +7,20 @@ import type { ActCluster } from "./schema";
 
 const nameOf = (preset: string | undefined) => presets.find(({ name }) => name === preset)?.plainly;
 
-/** What a class calls a preset: "PostgreSQL, copy later". */
+/** What a class calls a preset: "PostgreSQL, asynchronous". */
 export const presetWords = (preset: string): string => nameOf(preset) ?? preset;
 
 const modes: Readonly<Record<Cluster["mode"], string>> = {
-  single: "One server, no copy",
-  "active-passive": "One leader",
-  "active-active": "All lead",
-  quorum: "Everybody asks a few",
-  consensus: "A majority decides",
+  single: "Single server, no replica",
+  "active-passive": "Active-passive",
+  "active-active": "Active-active",
+  quorum: "Quorum",
+  consensus: "Consensus",
 };
 
-/** The system of an act in a few plain words: "PostgreSQL, copy later"; `runs`: it merges as the class has written. */
+/** The system of an act in a few plain words: "PostgreSQL, asynchronous"; `runs`: it merges as the class has written. */
 export function systemWords(patch: ActCluster, runs?: string): string {
-  if (runs !== undefined) return "All lead, your own merge";
+  if (runs !== undefined) return "Active-active, custom merge";
   const { preset, mode } = patch;
   const system = nameOf(preset) ?? modes[mode ?? "active-passive"];
   const special = specialOf(patch);
@@ -48,25 +48,25 @@ function specialOf({
   writeAt,
 }: ActCluster): string | null {
   if (mode === "active-active") return ruleFacts[merge ?? "lww"].plainly;
-  if (quorum?.sloppy === true) return "with stand-ins";
-  if (quorum?.r !== undefined) return quorum.r === "majority" ? "ask a majority" : `ask ${quorum.r}`;
-  if (failover === "manual") return "failover by hand";
-  if (ack === "remote-apply") return "copy everywhere first";
+  if (quorum?.sloppy === true) return "sloppy quorum";
+  if (quorum?.r !== undefined) return quorum.r === "majority" ? "majority reads" : `R = ${quorum.r}`;
+  if (failover === "manual") return "manual failover";
+  if (ack === "remote-apply") return "remote apply";
   if (readFrom !== undefined) return readWords(readFrom);
-  if (writeAt === "reject") return "copies refuse writes";
+  if (writeAt === "reject") return "read-only replicas";
   if (route !== undefined) return routeWords(route);
-  if (detector?.timeoutMs !== undefined) return `${detector.timeoutMs / 1000} s of patience`;
-  return ack === "async" ? "copy later" : null;
+  if (detector?.timeoutMs !== undefined) return `${detector.timeoutMs / 1000} s failure timeout`;
+  return ack === "async" ? "asynchronous" : null;
 }
 
 function readWords(readFrom: Cluster["readFrom"]): string {
-  if (readFrom === "local") return "read the nearest copy";
-  if (readFrom === "primary") return "read the leader";
-  if (readFrom === "token") return "wait for your own line";
-  return "pinMs" in readFrom ? "stay with the leader a while" : "read a copy that keeps up";
+  if (readFrom === "local") return "replica reads";
+  if (readFrom === "primary") return "primary reads";
+  if (readFrom === "token") return "read-your-writes";
+  return "pinMs" in readFrom ? "pinned to primary" : "bounded staleness";
 }
 
 function routeWords(route: Cluster["route"]): string {
-  if (typeof route === "string") return "one address that moves";
-  return "dnsTtlMs" in route ? "found by name" : "behind a proxy";
+  if (typeof route === "string") return "virtual IP";
+  return "dnsTtlMs" in route ? "DNS failover" : "behind a proxy";
 }

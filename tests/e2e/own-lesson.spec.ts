@@ -34,8 +34,8 @@ test("a teacher makes a lesson hers, tries it, plays it with a class, and passes
   await page.keyboard.press("Escape");
 
   // Another system is played at once, and the truth of the question goes with it.
-  await page.getByRole("button", { name: "PostgreSQL, copy later" }).click();
-  await page.getByRole("radio", { name: "etcd, a majority decides" }).press("Space");
+  await page.getByRole("button", { name: "PostgreSQL, asynchronous" }).click();
+  await page.getByRole("radio", { name: "etcd, Raft consensus" }).press("Space");
   await expect(page.getByText("times no vote is lost")).toBeVisible(tried);
   await expect(page.getByText("“Yes, saved is saved”")).toBeVisible();
   await page.getByRole("button", { name: "Undo" }).click();

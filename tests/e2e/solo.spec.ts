@@ -69,7 +69,7 @@ test("one person breaks a cluster, goes back, and sends a link that shows the sa
   await expect(systems).toHaveCount(presets.length);
   // What is like its own stands first; the rest is found by a question, or by name.
   await expect(systems.nth(0)).toContainText("yours");
-  await expect(systems.nth(1)).toContainText(/Redis|MySQL|Two boxes/);
+  await expect(systems.nth(1)).toContainText(/Redis|MySQL|keepalived/);
   await page.getByLabel("Order of the systems").selectOption("May a saved write be lost?");
   await expect(page.getByRole("row", { name: "Not by a crash or a cut" })).toBeVisible();
   await page.getByLabel("Find a system").fill("valkey");

@@ -91,11 +91,11 @@ const act = (id: string, title: string, system: string, shows: ActPicture["shows
   ...{ id, title, minutes: 8, system, shows, asks: null, result: null, expected: null },
 });
 const acts = [
-  act("one-server", "One server", "One server, no copy", "failover"),
-  act("leader-dies", "The leader dies", "PostgreSQL, copy later", "failover"),
-  act("copy-first", "Copy first", "PostgreSQL, copy first", "failover"),
-  act("room-splits", "The room splits", "All lead, last write wins", "merge"),
-  act("crdt", "The same, with a CRDT", "All lead, a CRDT", "merge"),
+  act("one-server", "One server", "Single server, no replica", "failover"),
+  act("leader-dies", "The leader dies", "PostgreSQL, asynchronous", "failover"),
+  act("copy-first", "Copy first", "PostgreSQL, synchronous", "failover"),
+  act("room-splits", "The room splits", "Active-active, last-write-wins", "merge"),
+  act("crdt", "The same, with a CRDT", "Active-active, CRDT", "merge"),
   act("own", "Your own system", "etcd", "systems"),
 ];
 

@@ -55,10 +55,10 @@ export const aReport: ClassReport = {
   ...{ code: "K7QF3M" as LabCode, title: "Databases, week 6", lesson: "Active-passive or active-active?" },
   ...{ beganAt: "2026-12-17T09:00:00Z", expiresAt: "2026-12-20T09:00:00Z", students: 14, bots: 0 },
   acts: [
-    played("one-server", "One server", "One server, no copy", ["it comes back by itself", [9, 5, 0]], {
+    played("one-server", "One server", "Single server, no replica", ["it comes back by itself", [9, 5, 0]], {
       ...{ downMs: 21_000, worstMs: 21_400 },
     }),
-    played("leader-dies", "The leader dies", "PostgreSQL, copy later", ["all votes survive", [10, 4, 0]], {
+    played("leader-dies", "The leader dies", "PostgreSQL, asynchronous", ["all votes survive", [10, 4, 0]], {
       ...{
         downMs: 4_200,
         worstMs: 12_200,
@@ -69,12 +69,12 @@ export const aReport: ClassReport = {
       },
       lostBy: lostBy(["tokyo", 1], ["lagos", 1], ["lima", 1]),
     }),
-    played("copy-first", "Copy first", "PostgreSQL, copy first", ["a few are lost", [8, 6, 0]], {
+    played("copy-first", "Copy first", "PostgreSQL, synchronous", ["a few are lost", [8, 6, 0]], {
       ...{ downMs: 4_600, worstMs: 16_800 },
       phases,
       staleReads: 2,
     }),
-    played("room-splits", "The room splits", "All lead, last write wins", ["all votes kept", [11, 3, 0]], {
+    played("room-splits", "The room splits", "Active-active, last-write-wins", ["all votes kept", [11, 3, 0]], {
       ...{ lostWrites: 14, staleReads: 11, conflicts: 1 },
       cause: "South wrote later, so last write wins kept South’s page.",
       lostBy: lostBy(
@@ -94,7 +94,7 @@ export const aReport: ClassReport = {
         ],
       },
     }),
-    played("same-with-a-crdt", "The same, with a CRDT", "All lead, a CRDT", ["half lost", [9, 5, 0]], {
+    played("same-with-a-crdt", "The same, with a CRDT", "Active-active, CRDT", ["half lost", [9, 5, 0]], {
       staleReads: 11,
       merges: {
         ...{ cast: 23, lww: 9, crdt: 23, siblings: [14, 9] },

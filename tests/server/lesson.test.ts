@@ -98,13 +98,13 @@ describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () =>
     await tell(lab, { do: "act", id: "leader-dies" });
     const own = () => console.picture?.lesson?.acts.find(({ id }) => id === "leader-dies")?.system;
     await until("the act begins", () => console.picture?.lesson?.act?.isForming === false);
-    expect(own()).toBe("PostgreSQL, copy later");
+    expect(own()).toBe("PostgreSQL, asynchronous");
     await tell(lab, { do: "configure", cluster: { preset: "postgres-sync" } });
     await tell(lab, { do: "next" });
     await tell(lab, { do: "next" });
     await until("the leader is cut off", () => (console.picture?.pods[0]?.sides.length ?? 0) > 1);
     await tell(lab, { do: "next" });
-    await until("the row is named", () => own() === "PostgreSQL, copy first");
+    await until("the row is named", () => own() === "PostgreSQL, synchronous");
     const headers = { Authorization: `Bearer ${lab.key}` };
     const report = await fetch(`${server.origin}/api/labs/${lab.code}/report`, { headers });
     expect((await report.json()).acts).toMatchObject([{ id: "leader-dies", preset: "postgres-sync" }]);

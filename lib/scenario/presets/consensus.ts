@@ -21,7 +21,7 @@ export const consensus: readonly Preset[] = [
   {
     name: "etcd-raft",
     title: "etcd, Raft",
-    plainly: "etcd, a majority decides",
+    plainly: "etcd, Raft consensus",
     paragraph:
       "Every write is agreed on by a majority before it is answered, and a majority elects the leader, so nothing acknowledged is ever lost and there are never two leaders that can both be obeyed. The price is a round trip to the nearest majority for every write, and that the smaller side of a partition stands still.",
     sites: 3,
@@ -73,7 +73,7 @@ export const consensus: readonly Preset[] = [
   {
     name: "cockroachdb",
     title: "CockroachDB (YugabyteDB, TiDB)",
-    plainly: "CockroachDB, a lease to read",
+    plainly: "CockroachDB, Raft with leases",
     paragraph:
       "Every node takes requests, and one of them decides: the leaseholder of a range, which answers a write once a majority has it, and a read by its lease, without asking anybody. When it dies the others elect the next one, which does not begin before the old lease has ended. So nothing acknowledged is lost, and a read is the latest as long as clocks run evenly. The side without a majority gets no answer.",
     sites: 3,
@@ -224,7 +224,7 @@ export const consensus: readonly Preset[] = [
   {
     name: "mysql-group-replication",
     title: "MySQL Group Replication, single primary",
-    plainly: "MySQL, a group that votes",
+    plainly: "MySQL, Group Replication",
     paragraph:
       "The members of a group agree on the order of all transactions; one of them takes the writes. A member that is silent for five seconds is suspected and, after as long again, expelled, and the others choose the next primary. A minority blocks: its clients wait until it can hear the others.",
     sites: 3,

@@ -6,7 +6,7 @@ export const datatypes: readonly Preset[] = [
   {
     name: "redis-active-active",
     title: "Redis Active-Active (CRDT databases)",
-    plainly: "Redis, every city leads",
+    plainly: "Redis, active-active",
     paragraph:
       "Every site accepts reads and writes at once. Counters add up, sets and hashes keep whatever was added or changed elsewhere and remove only what the remover had seen, so nothing has to be settled. A plain string cannot be merged: of two concurrent ones a single value stays. A cut stops nobody, and a counter that must not fall below zero can fall below it.",
     sites: 3,
@@ -89,7 +89,7 @@ export const datatypes: readonly Preset[] = [
   {
     name: "antidote-bounded-counter",
     title: "AntidoteDB, bounded counter (counter_b)",
-    plainly: "AntidoteDB, shared stock",
+    plainly: "AntidoteDB, bounded counter",
     paragraph:
       "A number that must not fall below zero, counted down at every site without asking anybody: each site holds rights to a share of it and may use up only those. A site that has run out asks the others, and whoever has some to spare passes them on; when nobody can, the operation is refused. So nothing is ever sold twice, and the rights of a dead site cannot be used until it is back.",
     sites: 3,

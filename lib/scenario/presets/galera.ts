@@ -11,7 +11,7 @@ export const certifying: readonly Preset[] = [
   {
     name: "galera",
     title: "Galera Cluster (MariaDB, Percona XtraDB)",
-    plainly: "Galera, all must agree",
+    plainly: "Galera, certification",
     paragraph:
       "Every site accepts writes and executes them at once upon its own data; at the commit the write set goes to all, in one order. There it is certified: if another write set has changed the row meanwhile, this one is rolled back and its client gets a deadlock error at COMMIT, so of two concurrent writes of one row the first wins. That covers what is written, and not what its client has read before: whoever reads, reckons and writes can still undo what came between. A site without a majority leaves the primary component and serves nobody. A read at another site may be a moment behind.",
     sites: 3,
@@ -78,7 +78,7 @@ export const certifying: readonly Preset[] = [
   {
     name: "mysql-group-replication-multi",
     title: "MySQL Group Replication, several primaries",
-    plainly: "MySQL, all of a group write",
+    plainly: "MySQL, multi-primary",
     paragraph:
       "Every member takes writes. At COMMIT the rows that a transaction has changed are sent to all, in one order, and of two that changed one row the first in that order wins; the other is rolled back at its client. So nobody overwrites what he has not seen, and nothing acknowledged is lost. A member without a majority refuses nobody: its writes wait until it hears the others.",
     sites: 3,

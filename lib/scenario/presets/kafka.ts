@@ -11,7 +11,7 @@ export const replicatedLogs: readonly Preset[] = [
   {
     name: "kafka",
     title: "Apache Kafka, acks=all",
-    plainly: "Kafka, all in sync have it",
+    plainly: "Kafka, acks=all",
     paragraph:
       "One broker leads a partition, and answers a record once every copy that is in sync has it: all of them, not a majority. A copy that falls behind is dropped from that list, so writes go on, if need be with the leader alone. Only a copy of the list may succeed the leader. With the default minimum of one, a saved record may be in one place; with a minimum of two such a write is refused instead.",
     sites: 3,

@@ -6,7 +6,7 @@ export const manyWriters: readonly Preset[] = [
   {
     name: "dynamodb-global-tables",
     title: "DynamoDB global tables (multi-Region, eventually consistent)",
-    plainly: "DynamoDB, last write wins",
+    plainly: "DynamoDB, last-write-wins",
     paragraph:
       "Every site accepts reads and writes and answers from its own disk; changes travel to the others afterwards. Of two concurrent writes to one item the one with the later time stamp wins everywhere and the other disappears without an error. A partition stops nobody, and its price is paid at the heal.",
     sites: 3,
@@ -82,7 +82,7 @@ export const manyWriters: readonly Preset[] = [
   {
     name: "pgactive",
     title: "PostgreSQL with several writers (pgactive)",
-    plainly: "PostgreSQL, every city writes",
+    plainly: "PostgreSQL, active-active",
     paragraph:
       "Every server takes writes, commits them by itself and sends them to the others afterwards. Where two changed one row, the later commit time wins, whole row, and the other author is told nothing. So clocks decide: who has seen the newest row and changes it may still lose, if his clock is behind. A deletion beats every change that had not seen it.",
     sites: 3,
@@ -153,7 +153,7 @@ export const manyWriters: readonly Preset[] = [
   {
     name: "yjs",
     title: "Yjs, conflict-free replicated data",
-    plainly: "Yjs, merges by itself",
+    plainly: "Yjs, CRDT",
     paragraph:
       "Every site accepts reads and writes, and the data types themselves know how to merge: both sides' words stay in a text, both sides' entries in a map or a list. Yjs has no counter and no set; the lab builds them of its maps, so that both sides' increments count. No write is refused and none is thrown away, though of two values for one entry only one stays.",
     sites: 3,

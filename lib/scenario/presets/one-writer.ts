@@ -22,7 +22,7 @@ export const oneWriter: readonly Preset[] = [
   {
     name: "mysql-semisync",
     title: "MySQL semi-synchronous, with orchestrator",
-    plainly: "MySQL, copy first if it can",
+    plainly: "MySQL, semi-synchronous",
     paragraph:
       "The primary waits until one replica has received the write, but not for ever: after a timeout it silently goes on alone. An observer decides about failovers by asking the replicas as well: only when they too have lost the primary is it dead. Nothing fences it, and writes acknowledged after the silent fallback can be lost.",
     sites: 3,
@@ -158,7 +158,7 @@ export const oneWriter: readonly Preset[] = [
   {
     name: "sql-server-always-on",
     title: "SQL Server Always On, synchronous commit",
-    plainly: "SQL Server, copies first",
+    plainly: "SQL Server, synchronous",
     paragraph:
       "The primary answers a commit once every synchronous secondary that it hears has the log on its disk. One that is silent for ten seconds is given up, and the primary goes on without it, so a saved row may be in one place. The cluster around the servers decides who leads: only a secondary that is in step takes over by itself, and a primary that the cluster has lost takes its database offline.",
     sites: 3,
@@ -260,7 +260,7 @@ export const oneWriter: readonly Preset[] = [
   {
     name: "keepalived-pair",
     title: "Two boxes and a virtual address (keepalived, VRRP)",
-    plainly: "Two boxes, one address",
+    plainly: "keepalived, virtual IP",
     paragraph:
       "Two sites and no third opinion. The primary advertises itself every second; when the other hears nothing for about three and a half it takes the address, whatever its data is like. Cut the cable between them and both are primary. The one with the higher priority takes over again as soon as it is back.",
     sites: 2,

@@ -56,7 +56,7 @@ export const postgres: readonly Preset[] = [
   {
     name: "postgres-async",
     title: "PostgreSQL with Patroni, asynchronous",
-    plainly: "PostgreSQL, copy later",
+    plainly: "PostgreSQL, asynchronous",
     paragraph:
       "One primary takes every write, keeps it on its own disk, answers, and ships its log to hot replicas afterwards. When the primary falls silent its lease runs out and the replica that is furthest ahead takes over. Writes that were acknowledged but not yet shipped are then lost: that is the price of not waiting.",
     sites: 3,
@@ -76,7 +76,7 @@ export const postgres: readonly Preset[] = [
   {
     name: "postgres-sync",
     title: "PostgreSQL with Patroni, synchronous",
-    plainly: "PostgreSQL, copy first",
+    plainly: "PostgreSQL, synchronous",
     paragraph:
       "As before, but the primary answers only once a replica of the sync set has the write on its disk too, and only a member of that set may succeed it. No single failure loses an acknowledged write. When no replica is left, writes wait, however long that takes, rather than break the promise: that is synchronous_mode_strict, and without it Patroni lets the primary go on alone.",
     sites: 3,
@@ -118,7 +118,7 @@ export const postgres: readonly Preset[] = [
   {
     name: "postgres-quorum-commit",
     title: "PostgreSQL with Patroni, quorum commit",
-    plainly: "PostgreSQL, copy to a few first",
+    plainly: "PostgreSQL, quorum commit",
     paragraph:
       "The primary answers once any two of its four replicas have the write on their disks, whichever are fastest: one slow data centre no longer slows every write down. Any of them may succeed it, provided that enough of the others have been asked how far their logs reach, because only together do they prove that nothing acknowledged is missing.",
     sites: 5,
@@ -169,7 +169,7 @@ export const postgres: readonly Preset[] = [
   {
     name: "single",
     title: "One site, no replica",
-    plainly: "One server, no copy",
+    plainly: "Single server, no replica",
     paragraph:
       "One database and one disk. Nothing is replicated, so a crash makes everything unavailable until the same site is back, and a lost disk loses everything. Every other preset is an answer to this one.",
     sites: 1,

@@ -131,7 +131,7 @@ export const quorums: readonly Preset[] = [
   {
     name: "riak",
     title: "Riak KV, sloppy quorums",
-    plainly: "Riak, keeps both",
+    plainly: "Riak, siblings",
     paragraph:
       "Each key lives at three of the five sites. Where an owner cannot be reached the next site on the ring stands in for it and hands the write over later, so writes go on on both sides of a cut; for the same reason two quorums need not meet, and a read may miss an acknowledged write. Two writes that had not seen each other are both kept, as siblings, until a reader writes one value instead.",
     sites: 5,

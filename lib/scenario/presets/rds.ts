@@ -39,7 +39,7 @@ export const rds: readonly Preset[] = [
   {
     name: "rds-multi-az",
     title: "Amazon RDS Multi-AZ, instance",
-    plainly: "Amazon RDS, a pair",
+    plainly: "Amazon RDS, one standby",
     paragraph:
       "One synchronous standby in another data centre that serves nobody: it exists to take over. The provider detects the failure, makes sure that the old primary is off, promotes the standby and points the database's name at it. While both are in step a failover loses no acknowledged write; clients wait for detection, promotion and their cached name to expire.",
     sites: 2,
@@ -85,7 +85,7 @@ export const rds: readonly Preset[] = [
   {
     name: "rds-multi-az-cluster",
     title: "Amazon RDS Multi-AZ, cluster",
-    plainly: "Amazon RDS, three copies",
+    plainly: "Amazon RDS, two standbys",
     paragraph:
       "A writer and two readable standbys in three data centres. A write is answered once either standby has it, and a failover is complete when the standbys have applied everything outstanding. Reads are spread over all three and may be slightly old.",
     sites: 3,

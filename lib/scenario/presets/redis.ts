@@ -90,7 +90,7 @@ export const redis: readonly Preset[] = [
   {
     name: "redis-cluster",
     title: "Redis Cluster, Valkey Cluster",
-    plainly: "Redis Cluster, many watch",
+    plainly: "Redis Cluster, asynchronous",
     paragraph:
       "Each shard has a primary, which answers at once from memory and replicates afterwards. The primaries of all shards watch each other: when most of them miss one, they let a replica of it take over. A primary that hears too few of the others stops by itself, after the same time in which it is replaced. What it saved alone until then is lost.",
     sites: 3,

@@ -18,7 +18,7 @@ export const registries: readonly Preset[] = [
   {
     name: "zookeeper",
     title: "Apache ZooKeeper",
-    plainly: "ZooKeeper, reads may be old",
+    plainly: "ZooKeeper, local reads",
     paragraph:
       "A majority agrees on every write, and any server answers reads from its own data, which may be old. What it promises is order: a session never goes back in time, on another server neither, and sees its own writes. A server that hears no leader closes its connections and serves nobody, so whoever is on the smaller side can not even read.",
     sites: 3,
@@ -101,7 +101,7 @@ export const registries: readonly Preset[] = [
   {
     name: "consul",
     title: "Consul, stale reads (as its DNS answers)",
-    plainly: "Consul, any server answers",
+    plainly: "Consul, stale reads",
     paragraph:
       "A majority agrees on every write, and every server answers reads from its own data, with a leader or without one. Mostly that is a few milliseconds old. In a cut the smaller side goes on showing what it last heard, older and older, while it can change nothing. Whoever must not read the past asks for another mode.",
     sites: 3,

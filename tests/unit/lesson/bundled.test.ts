@@ -73,8 +73,8 @@ test("what a textbook says is measured in acts that exist", () => {
   for (const { says, acts } of claims) for (const act of acts) expect(ids, says).toContain(act);
 });
 
-test("an act that makes its system copy later is not called by what the preset does", () => {
-  expect(systemWords({ preset: "mysql-semisync", ack: "async" })).toBe("MySQL, copy later");
+test("an act that makes its system asynchronous is not called by what the preset does", () => {
+  expect(systemWords({ preset: "mysql-semisync", ack: "async" })).toBe("MySQL, asynchronous");
 });
 
 test("bots vote more often than they look, and look more often than they take one of the last seats", () => {
