@@ -27,6 +27,7 @@ export type SeatPod = z.infer<typeof podSchema>;
 const actSchema = z.pick(lessonPictureSchema.shape.act.def.innerType, {
   id: true,
   step: true,
+  showsTakeaway: true,
   task: true,
   question: true,
   isForming: true,
@@ -53,13 +54,15 @@ export function seatPictureOf({ teacher, lesson, pods, ...lab }: LabPicture): Se
   };
 }
 
-function actOf({ id, step, task, question, isForming, byHand, offlineForMs }: z.infer<typeof actSchema>) {
+function actOf(act: z.infer<typeof actSchema>) {
+  const { id, step, showsTakeaway, task, question, isForming, byHand, offlineForMs } = act;
   return {
     id,
     step,
     task,
     question,
     isForming,
+    ...(showsTakeaway && { showsTakeaway }),
     ...(byHand && { byHand }),
     ...(offlineForMs !== undefined && { offlineForMs }),
   };
