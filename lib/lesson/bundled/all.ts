@@ -22,10 +22,16 @@ const played = [gitlab2017, stripe2019, github2018, cloudflare2017] as const;
 /** Four outages that a class lives through; every other one has an act that can take the place of one of these. */
 const theyMadeTheNews: BundledLesson = {
   id: "they-made-the-news",
-  card: { title: "They made the news", line: "Live through GitHub’s, Stripe’s and more." },
+  group: "In production",
+  card: { title: "They made the news", line: "Incidents at GitLab, Stripe, GitHub and Cloudflare" },
   lesson: {
     name: "They made the news",
     minutes: 30,
+    topics: ["Post-mortems", "Backup", "Majority", "Network partition", "Split brain", "Clock skew"],
+    objectives: [
+      "Trace a real outage back to the mechanism that failed.",
+      "Propose a change that would have prevented it.",
+    ],
     acts: played.map(({ act }) => act),
   },
   facts: played.map(({ cameTo: { says, source } }) => {

@@ -190,10 +190,26 @@ const lastTickets: ActInput = {
 
 export const carts: BundledLesson = {
   id: "carts",
-  card: { title: "The last seat, sold twice", line: "Book it. So does somebody else." },
+  group: "Many primaries",
+  card: { title: "The last seat, sold twice", line: "Carts, counters, overselling" },
   lesson: {
     name: "The last seat, sold twice",
     minutes: 20,
+    topics: [
+      "Write conflict",
+      "Lost update",
+      "Last-write-wins",
+      "CRDT",
+      "Tombstone",
+      "Escrow",
+      "Consensus",
+      "Eventual consistency",
+    ],
+    objectives: [
+      "Tell conflicts that can be merged from those that need coordination.",
+      "Explain why a deleted item can reappear, and how a CRDT set prevents it.",
+      "Describe how escrow prevents overselling during a partition.",
+    ],
     acts: [seats, oneOwner, oneCart, tentIsBack, tentStaysOut, lastTickets],
   },
 };

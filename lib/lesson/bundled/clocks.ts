@@ -102,6 +102,17 @@ const clocksThatLearn: ActInput = {
 
 export const clocks: BundledLesson = {
   id: "clocks",
-  card: { title: "Whose clock is right?", line: "Watch an old vote beat a newer one." },
-  lesson: { name: "Whose clock is right?", minutes: 25, acts: [oneFastClock, oldPrice, clocksThatLearn] },
+  group: "Many primaries",
+  card: { title: "Whose clock is right?", line: "Clock skew, hybrid clocks, version vectors" },
+  lesson: {
+    name: "Whose clock is right?",
+    minutes: 25,
+    topics: ["Clock skew", "Last-write-wins", "Hybrid logical clock", "Version vector", "Siblings"],
+    objectives: [
+      "Explain how clock skew makes last-write-wins discard newer data.",
+      "Describe how a hybrid logical clock preserves causal order.",
+      "Compare two version vectors to tell whether two writes were concurrent.",
+    ],
+    acts: [oneFastClock, oldPrice, clocksThatLearn],
+  },
 };

@@ -161,10 +161,25 @@ const leaderFreezes: ActInput = {
 
 export const consensus: BundledLesson = {
   id: "consensus",
-  card: { title: "Who may decide?", line: "Lose two of four, then two of five." },
+  group: "Quorums and consensus",
+  card: { title: "Who may decide?", line: "Majorities, elections, and why clusters have an odd size" },
   lesson: {
     name: "Who may decide?",
     minutes: 22,
+    topics: [
+      "Consensus",
+      "Raft",
+      "Majority",
+      "Leader election",
+      "Fault tolerance",
+      "Network partition",
+      "Epoch",
+    ],
+    objectives: [
+      "Predict which side of a partition can elect a leader.",
+      "Calculate how many failures a cluster of a given size tolerates.",
+      "Explain why a deposed leader cannot commit a write.",
+    ],
     acts: [leaderWithTheFew, twoHalves, fourLoseTwo, fiveLoseTwo, leaderFreezes],
   },
   facts: [

@@ -115,8 +115,18 @@ const patient: ActInput = {
 
 export const detectors: BundledLesson = {
   id: "detectors",
-  card: { title: "Dead, or only quiet?", line: "Judge too soon, then too late." },
-  lesson: { name: "Dead, or only quiet?", minutes: 18, acts: [nervous, calm, patient] },
+  group: "One primary",
+  card: { title: "Dead, or only quiet?", line: "Heartbeats, timeouts, false failovers" },
+  lesson: {
+    name: "Dead, or only quiet?",
+    minutes: 18,
+    topics: ["Failure detector", "Heartbeat", "Flapping", "Failover", "Failback", "RTO"],
+    objectives: [
+      "Explain why a timeout cannot tell a crashed server from an unreachable one.",
+      "Choose a failure timeout by weighing false failovers against downtime.",
+    ],
+    acts: [nervous, calm, patient],
+  },
   facts: [
     {
       says: "Who led first leads again by itself with keepalived, unless it is told not to; Patroni leaves the lead where it is.",

@@ -178,10 +178,27 @@ const burntWithCopy: ActInput = {
 
 export const fiveNines: BundledLesson = {
   id: "five-nines",
-  card: { title: "Five minutes a year", line: "Spend them, one outage at a time." },
+  group: "In production",
+  card: { title: "Five minutes a year", line: "Downtime budgets, RTO and RPO, disaster recovery" },
   lesson: {
     name: "Five minutes a year",
     minutes: 26,
+    topics: [
+      "Availability",
+      "High availability",
+      "RTO",
+      "RPO",
+      "Failover",
+      "Active-active",
+      "Durability",
+      "Disaster recovery",
+      "Backup",
+    ],
+    objectives: [
+      "Turn an availability target into a yearly downtime budget.",
+      "Compare the downtime of manual failover, automatic failover and active-active.",
+      "Distinguish availability from durability, and replication from backup.",
+    ],
     acts: [byHand, copyByHand, automatic, everybodyLeads, burntDisk, burntWithCopy],
   },
   facts: [

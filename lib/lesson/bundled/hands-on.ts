@@ -143,10 +143,24 @@ const offlineCrdt: ActInput = {
 /** The students cause every fault themselves. */
 export const handsOn: BundledLesson = {
   id: "hands-on",
-  card: { title: "Failover, hands on", line: "Close a tab. Go offline. Merge." },
+  group: "Start here",
+  card: { title: "Failover, hands on", line: "Closing a tab, airplane mode, last-write-wins and CRDTs" },
   lesson: {
     name: "Failover, hands on",
     minutes: 20,
+    topics: [
+      "Failover",
+      "Heartbeat",
+      "Lease",
+      "Network partition",
+      "Active-active",
+      "Last-write-wins",
+      "CRDT",
+    ],
+    objectives: [
+      "Explain why a silent failure takes longer to recover from than a clean shutdown.",
+      "Predict which writes survive a network partition.",
+    ],
     acts: [closeTab, primaryOffline, offlineLww, offlineCrdt],
   },
 };

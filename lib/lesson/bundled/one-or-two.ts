@@ -229,10 +229,30 @@ const yourOwn: ActInput = {
 /** Active-passive and active-active side by side, from one server to a system of the class's own. */
 export const oneOrTwo: BundledLesson = {
   id: "active-passive-or-active-active",
-  card: { title: "One leader or two?", line: "Break six systems. Choose yours." },
+  group: "Start here",
+  card: { title: "One leader or two?", line: "Replication, RTO and RPO, partitions, CAP" },
   lesson: {
     name: "One leader or two?",
     minutes: 50,
+    topics: [
+      "Active-passive",
+      "Active-active",
+      "Single point of failure",
+      "Asynchronous replication",
+      "Synchronous replication",
+      "Failover",
+      "RTO",
+      "RPO",
+      "Network partition",
+      "Last-write-wins",
+      "CRDT",
+      "CAP theorem",
+    ],
+    objectives: [
+      "Compare asynchronous and synchronous replication against an RTO and an RPO.",
+      "State the trade-off that the CAP theorem describes.",
+      "Choose between active-passive and active-active for an application.",
+    ],
     acts: [oneServer, leaderDies, copyFirst, roomSplits, withCrdt, yourOwn],
   },
   facts: [
@@ -245,10 +265,16 @@ export const oneOrTwo: BundledLesson = {
 
 export const taster: BundledLesson = {
   id: "taster",
-  card: { title: "The leader dies", line: "See a saved vote disappear." },
+  group: "Start here",
+  card: { title: "The leader dies", line: "Asynchronous replication, failover, last-write-wins" },
   lesson: {
     name: "The leader dies",
     minutes: 15,
+    topics: ["Asynchronous replication", "Failover", "RPO", "Network partition", "Last-write-wins"],
+    objectives: [
+      "Explain how a failover can lose acknowledged writes.",
+      "Explain why last-write-wins loses updates made during a partition.",
+    ],
     acts: [
       { ...leaderDies, minutes: 7 },
       { ...roomSplits, minutes: 7 },

@@ -78,13 +78,25 @@ const oneSeat: ActInput = {
 
 export const ownMerge: BundledLesson = {
   id: "write-your-own-merge",
+  group: "Many primaries",
   card: {
     title: "Write your own merge",
-    line: "Your function runs in every city. Then we cut the room in two.",
+    line: "Conflict resolution in JavaScript, run on every replica",
   },
   lesson: {
     name: "Write your own merge",
     minutes: 25,
+    topics: [
+      "Conflict resolution",
+      "Three-way merge",
+      "Last-write-wins",
+      "Eventual consistency",
+      "Invariant",
+    ],
+    objectives: [
+      "Write a three-way merge that preserves additions and removals.",
+      "Explain why no merge function can stop a seat from being sold twice.",
+    ],
     acts: [shopsMerge, yourMerge, itRuns, oneSeat],
   },
 };

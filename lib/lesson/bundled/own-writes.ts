@@ -109,10 +109,16 @@ const bringAToken: ActInput = {
 
 export const ownWrites: BundledLesson = {
   id: "own-writes",
-  card: { title: "I saved it. Where is it?", line: "Write a line and do not find it." },
+  group: "One primary",
+  card: { title: "I saved it. Where is it?", line: "Stale reads, read-your-writes, session tokens" },
   lesson: {
     name: "I saved it. Where is it?",
     minutes: 22,
+    topics: ["Replication lag", "Stale read", "Read-your-writes", "Synchronous replication", "Session token"],
+    objectives: [
+      "Explain why a client may not see its own write on a replica.",
+      "Compare three ways to guarantee read-your-writes, and the cost of each.",
+    ],
     acts: [missing, readTheLeader, copyEverywhere, bringAToken],
   },
   facts: [

@@ -125,10 +125,24 @@ const standIns: ActInput = {
 
 export const quorums: BundledLesson = {
   id: "quorums",
-  card: { title: "How many must agree?", line: "Be shown the past, then pay not to be." },
+  group: "Quorums and consensus",
+  card: { title: "How many must agree?", line: "R + W > N, stale reads, sloppy quorums" },
   lesson: {
     name: "How many must agree?",
     minutes: 22,
+    topics: [
+      "Quorum",
+      "Stale read",
+      "Eventual consistency",
+      "Network partition",
+      "CAP theorem",
+      "Sloppy quorum",
+    ],
+    objectives: [
+      "Choose R and W so that every read overlaps every acknowledged write.",
+      "Describe what a larger quorum costs in latency and availability.",
+      "Explain why a sloppy quorum can return stale data.",
+    ],
     acts: [oneIsEnough, theyMeet, smallerSide, standIns],
   },
   facts: [

@@ -118,6 +118,16 @@ const openConnection: ActInput = {
 
 export const routing: BundledLesson = {
   id: "routing",
-  card: { title: "Where is the leader?", line: "It is back in three seconds. You are not." },
-  lesson: { name: "Where is the leader?", minutes: 20, acts: [byName, byAddress, byProxy, openConnection] },
+  group: "One primary",
+  card: { title: "Where is the leader?", line: "DNS TTLs, virtual IPs, proxies, stale connections" },
+  lesson: {
+    name: "Where is the leader?",
+    minutes: 20,
+    topics: ["Failover", "DNS failover", "Virtual IP", "Load balancer", "Stale connection", "RTO"],
+    objectives: [
+      "Explain why clients can stay down after the database has failed over.",
+      "Compare DNS, a virtual IP and a proxy as ways to find the primary.",
+    ],
+    acts: [byName, byAddress, byProxy, openConnection],
+  },
 };
