@@ -1,7 +1,8 @@
 "use client";
 import { useState } from "react";
+import { copyText } from "./clipboard";
 
-/** Puts this page's link into its address, and on the clipboard where the browser has one (not on plain http). */
+/** Copies a link to this page. The link also goes into the address bar, in case the browser refuses to copy. */
 export function CopyLink({
   link,
   of,
@@ -14,10 +15,11 @@ export function CopyLink({
 }) {
   const [copied, setCopied] = useState<{ readonly of: unknown; readonly said: string } | null>(null);
   async function copy(): Promise<void> {
-    const address = await link();
-    history.replaceState(null, "", address);
-    const isCopied = await copiedText(address);
-    setCopied({ of, said: isCopied ? "Copied" : "It is in the address" });
+    const pending = link();
+    const copying = copyText(pending);
+    history.replaceState(null, "", await pending);
+    const isCopied = await copying;
+    setCopied({ of, said: isCopied ? "Copied" : "Copy it from the address bar" });
   }
   return (
     <button type="button" className={className} onClick={() => void copy()}>
