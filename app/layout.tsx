@@ -1,5 +1,6 @@
 import type { Metadata, Viewport } from "next";
 import type { ReactNode } from "react";
+import { RouteNav } from "./_kit/route-nav";
 import { InlineScript } from "./_server/inline-script";
 import { requestValue } from "./_server/request";
 import { themeCookie, themeScript } from "./_theme/theme";
@@ -21,6 +22,7 @@ export default async function RootLayout({ children }: { readonly children: Reac
     <html lang="en" suppressHydrationWarning data-version={await requestValue("version")}>
       <body className="min-h-dvh font-sans antialiased">
         <InlineScript code={themeScript(themeCookie)} />
+        <RouteNav />
         {children}
       </body>
     </html>

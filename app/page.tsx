@@ -3,28 +3,14 @@ import { FirstLessons } from "./_join/first-lessons";
 import { JoinForm } from "./_join/join-form";
 import { firstCards, lessonCards } from "./_join/lesson-cards";
 import { PhoneWorld } from "./_join/phone-world";
-import { Wordmark } from "./_kit/wordmark";
-import { ThemeToggle } from "./_theme/theme-toggle";
 
 /** The way in: join above the crack, teach below it, and one button for who is alone. */
 export default function FrontPage() {
   return (
-    <div className="relative flex min-h-dvh flex-col overflow-hidden bg-ice text-[clamp(1rem,1.318vw,1.75rem)]">
+    <div className="relative flex min-h-page flex-col overflow-hidden bg-ice text-[clamp(1rem,1.318vw,1.75rem)]">
       <div className="absolute inset-0 max-md:hidden">
         <DesktopMap />
       </div>
-      <header className="relative z-10 flex items-center justify-between px-10 pt-3 max-md:px-6">
-        <Wordmark className="text-base" />
-        <div className="flex items-center gap-1 text-base">
-          <a href="/news" className="rounded-lg px-2.5 py-1.5">
-            In the news
-          </a>
-          <a href="/docs" className="rounded-lg px-2.5 py-1.5">
-            Docs
-          </a>
-          <ThemeToggle />
-        </div>
-      </header>
       <main className="relative flex flex-1 flex-col justify-between max-md:justify-start">
         <section
           aria-label="Join"

@@ -1,5 +1,3 @@
-import { Wordmark } from "../_kit/wordmark";
-import { ThemeToggle } from "../_theme/theme-toggle";
 import { proseLook } from "./markdown";
 import { addressOf, topicNames, topics } from "./topics";
 
@@ -7,23 +5,18 @@ import { addressOf, topicNames, topics } from "./topics";
 export function DocsPage({ html }: { readonly html: string }) {
   return (
     <div className="mx-auto w-full max-w-3xl px-4 pb-20 sm:px-6">
-      <header className="flex min-h-16 flex-wrap items-center gap-x-5 gap-y-1 py-3">
-        <Wordmark />
-        <nav aria-label="Docs" className="flex flex-wrap gap-x-4 max-sm:order-last max-sm:w-full">
-          {topicNames.map((name) => (
-            <a
-              key={name}
-              href={addressOf(name)}
-              className="py-1 text-muted underline-offset-4 hover:text-text hover:underline"
-            >
-              {topics[name].title}
-            </a>
-          ))}
-        </nav>
-        <div className="ml-auto">
-          <ThemeToggle />
-        </div>
-      </header>
+      <nav aria-label="Docs" className="flex flex-wrap gap-x-4 pt-5">
+        {topicNames.map((name) => (
+          <a
+            key={name}
+            href={addressOf(name)}
+            className="py-1 text-muted underline-offset-4 hover:text-text hover:underline"
+          >
+            {topics[name].title}
+          </a>
+        ))}
+      </nav>
+
       <main
         className={proseLook}
         // biome-ignore lint/security/noDangerouslySetInnerHtml: made of the repository's own files, when pages are built.

@@ -1,4 +1,4 @@
 import { ExerciseEntry } from "../_exercise/workshop";
 import { show } from "./show";
 
-show(<ExerciseEntry />);
+show("merge", <ExerciseEntry />);

@@ -1,4 +1,4 @@
 import { ReplayEntry } from "../_replay/replay-entry";
 import { show } from "./show";
 
-show(<ReplayEntry />);
+show("replay", <ReplayEntry />);

@@ -4,4 +4,4 @@ import { show } from "./show";
 
 // The first picture of a fresh run was simulated when the page was built.
 const { first = "null" } = document.getElementById("page")?.dataset ?? {};
-show(<SoloEntry first={JSON.parse(first) as SoloState | null} />);
+show("solo", <SoloEntry first={JSON.parse(first) as SoloState | null} />);

@@ -36,6 +36,7 @@ export function JoinForm() {
     <form autoComplete="off" onSubmit={(event) => void join(event)} noValidate>
       <div className="flex overflow-hidden rounded-3xl border-[2.5px] border-text bg-text focus-within:outline-2 focus-within:outline-offset-2 focus-within:outline-accent max-md:flex-col">
         <input
+          id="join"
           aria-label="Code from the screen"
           ref={input}
           placeholder="Code from the screen"
@@ -43,7 +44,7 @@ export function JoinForm() {
           spellCheck={false}
           aria-invalid={problem !== null}
           aria-describedby="join-problem"
-          className="h-[4em] min-w-0 flex-1 bg-surface px-6 font-mono text-says tracking-[0.08em] uppercase outline-none placeholder:font-sans placeholder:tracking-normal placeholder:text-muted placeholder:normal-case max-md:h-15.5 max-md:flex-none"
+          className="h-[4em] min-w-0 scroll-mt-[100dvh] flex-1 bg-surface px-6 font-mono text-says tracking-[0.08em] uppercase outline-none placeholder:font-sans placeholder:tracking-normal placeholder:text-muted placeholder:normal-case max-md:h-15.5 max-md:flex-none"
         />
         <button
           type="submit"

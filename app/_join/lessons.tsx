@@ -1,8 +1,6 @@
 import { buttonClass } from "../_kit/button";
-import { Wordmark } from "../_kit/wordmark";
 import { KeptLessons } from "../_lesson/kept-lessons";
 import { OpenLesson } from "../_lesson/open-lesson";
-import { ThemeToggle } from "../_theme/theme-toggle";
 import { CreateForm } from "./create-form";
 import type { LessonCard } from "./lesson-cards";
 import { LessonRow } from "./lesson-row";
@@ -18,10 +16,6 @@ export function Lessons({
 }) {
   return (
     <div className="mx-auto w-full max-w-4xl px-6 pb-16">
-      <header className="flex min-h-16 items-center justify-between">
-        <Wordmark />
-        <ThemeToggle />
-      </header>
       <main>
         <h1 className="pt-8 pb-5 font-strong text-headline">Start a lesson</h1>
         <KeptLessons />

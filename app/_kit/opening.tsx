@@ -1,7 +1,7 @@
 /** A page that is still finding out what its address asks for: what it is about stands where its title will. */
 export function Opening({ title }: { readonly title: string }) {
   return (
-    <main aria-busy="true" className="min-h-dvh px-6 py-6 lg:px-10">
+    <main aria-busy="true" className="min-h-page px-6 py-6 lg:px-10">
       <h1 className="text-headline font-strong text-balance text-muted">{title}</h1>
     </main>
   );

@@ -1,4 +1,4 @@
-import { pageAt } from "./pages";
+import { isSingleFile, pageAt } from "./pages";
 
 /** The mark: a leader and a copy, torn apart along the fault. */
 export function Mark({ className = "size-[1.35em]" }: { readonly className?: string }) {
@@ -21,7 +21,8 @@ export function Wordmark({
 }) {
   return (
     <a
-      href={pageAt("")}
+      href={isSingleFile ? undefined : pageAt("")}
+      translate="no"
       className={`inline-flex items-center gap-2 rounded font-semibold tracking-[-0.02em] ${className}`}
     >
       <Mark />
