@@ -3,11 +3,11 @@ import { useEffect, useState } from "react";
 import { createLabClient } from "@/lib/session/server/lab-client";
 import type { LabClient } from "@/lib/session/view-model";
 import { joinOrigin, useJoinOrigins } from "../_join/join-origins";
-import { originOf } from "../_join/join-url";
 import { later } from "../_kit/later";
 import { MessagePage } from "../_kit/message-page";
 import { openOnce } from "../_lab/open-once";
 import { rememberTheme, screenThemeCookie } from "../_theme/theme";
+import { chosenOrigin } from "./chosen-origin";
 
 const ScreenPage = later(
   async () => (await import("./screen-page")).ScreenPage,
@@ -26,7 +26,7 @@ export function ScreenEntry({ code }: { readonly code: string }) {
     null,
   );
   useEffect(() => {
-    const asked = originOf(new URLSearchParams(location.search).get("at"));
+    const asked = chosenOrigin(location.search);
     setOpened({ client: openScreen(code), at: asked });
   }, [code]);
   if (opened !== null)
