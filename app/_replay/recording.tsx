@@ -101,7 +101,7 @@ export function Recording({
   const quiet = `${bar} bg-surface inset-ring-[1.5px] inset-ring-outline`;
   return (
     <main className="board flex h-dvh min-h-[34rem] flex-col bg-canvas">
-      <header className="flex flex-wrap items-center gap-x-5 gap-y-2 px-6 pt-4 lg:py-3 max-lg:px-4">
+      <header className="relative flex flex-wrap items-center gap-x-5 gap-y-2 px-6 pt-4 lg:py-3 max-lg:px-4">
         <Wordmark />
         <h1 className="font-strong">
           <OwnWords>{title}</OwnWords>

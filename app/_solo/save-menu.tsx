@@ -1,13 +1,14 @@
 "use client";
-import { useRef, useState } from "react";
+import { type RefObject, useEffect, useRef, useState } from "react";
 import { type FormatName, formats } from "@/lib/tools/export/names";
 import { download } from "../_kit/download";
+import { Notice } from "../_kit/notice";
 
 const names = Object.keys(formats) as readonly FormatName[];
 
-type Saved = { readonly name: string; readonly use: string; readonly save: () => Promise<void> };
+type SaveOption = { readonly name: string; readonly use: string; readonly save: () => Promise<void> };
 
-/** Takes the recording away, as a file for whichever tool comes next. */
+/** Downloads the run in one of the export formats. On a phone the list spans the nearest positioned ancestor. */
 export function SaveMenu({
   write,
   more = [],
@@ -15,49 +16,78 @@ export function SaveMenu({
 }: {
   readonly write: (format: FormatName) => Promise<string>;
   /** What only this page can save. */
-  readonly more?: readonly Saved[];
+  readonly more?: readonly SaveOption[];
   readonly className: string;
 }) {
   const menu = useRef<HTMLDetailsElement>(null);
-  const close = () => menu.current?.removeAttribute("open");
-  const [failed, setFailed] = useState<string | null>(null);
-  const all: readonly Saved[] = [
+  const [error, setError] = useState<string | null>(null);
+  useLightDismiss(menu);
+  const options: readonly SaveOption[] = [
     ...more,
     ...names.map((format) => ({
       ...formats[format],
       save: async () => download(`faultline.${formats[format].ending}`, await write(format), "text/plain"),
     })),
   ];
-  function save(wish: Saved): void {
-    close();
-    setFailed(null);
-    wish.save().catch(() => setFailed(`${wish.name} could not be saved. Try it again.`));
+  function save(option: SaveOption): void {
+    closeAndFocus(menu.current);
+    setError(null);
+    option.save().catch(() => {
+      setError(`Could not save “${option.name}”. Please try again.`);
+      menu.current?.setAttribute("open", "");
+    });
   }
   return (
-    <details
-      ref={menu}
-      className="relative"
-      onKeyDown={(event) => event.key === "Escape" && close()}
-      onBlur={({ currentTarget, relatedTarget }) => !currentTarget.contains(relatedTarget) && close()}
-    >
+    <details ref={menu} className="sm:relative">
       <summary className={`${className} cursor-pointer list-none`}>Save</summary>
-      <ul className="absolute right-0 z-20 mt-2 w-80 max-w-[calc(100vw-2rem)] rounded-2xl border border-line bg-surface p-2 shadow-[0_18px_44px_rgb(20_24_31/0.2)]">
-        {all.map((wish) => (
-          <li key={wish.name}>
-            <button
-              type="button"
-              className="min-h-11 w-full rounded-xl px-3 text-left hover:bg-sunken"
-              onClick={() => save(wish)}
-            >
-              <b className="font-strong">{wish.name}</b>{" "}
-              <span className="text-note text-muted">{wish.use}</span>
-            </button>
-          </li>
-        ))}
-      </ul>
-      <p role="alert" className="sr-only">
-        {failed}
-      </p>
+      <div className="absolute z-20 mt-2 rounded-2xl border border-line bg-surface p-2 shadow-[0_18px_44px_rgb(20_24_31/0.2)] max-sm:inset-x-4 sm:right-0 sm:w-88">
+        {error !== null && (
+          <div role="alert" className="mb-1">
+            <Notice look="warn" title={error} />
+          </div>
+        )}
+        <ul>
+          {options.map((option) => (
+            <li key={option.name}>
+              <button
+                type="button"
+                className="min-h-11 w-full rounded-xl px-3 text-left hover:bg-sunken"
+                onClick={() => save(option)}
+              >
+                <b className="font-strong">{option.name}</b>{" "}
+                <span className="text-note text-muted">{option.use}</span>
+              </button>
+            </li>
+          ))}
+        </ul>
+      </div>
     </details>
   );
+}
+
+function closeAndFocus(menu: HTMLDetailsElement | null): void {
+  menu?.removeAttribute("open");
+  menu?.querySelector("summary")?.focus();
+}
+
+/**
+ * Closes the menu on Escape, on a press outside it, or when Tab leaves it. A blur handler would not work: Safari does
+ * not focus a clicked button, so the menu would close before the click arrives.
+ */
+function useLightDismiss(ref: RefObject<HTMLDetailsElement | null>): void {
+  useEffect(() => {
+    function closeIfOutside({ target }: Event): void {
+      if (target instanceof Node && !ref.current?.contains(target)) ref.current?.removeAttribute("open");
+    }
+    function onKeyUp(event: KeyboardEvent): void {
+      if (event.key === "Tab") closeIfOutside(event);
+      if (event.key === "Escape" && ref.current?.open) closeAndFocus(ref.current);
+    }
+    document.addEventListener("pointerdown", closeIfOutside);
+    document.addEventListener("keyup", onKeyUp);
+    return () => {
+      document.removeEventListener("pointerdown", closeIfOutside);
+      document.removeEventListener("keyup", onKeyUp);
+    };
+  }, [ref]);
 }
