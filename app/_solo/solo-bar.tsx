@@ -7,7 +7,7 @@ import type { PodPicture } from "@/lib/protocol/lab/picture";
 import type { SoloState } from "@/lib/tools/solo/desk";
 import type { Script } from "@/lib/tools/solo/scripts";
 import { groupsOf } from "../_console/instrument";
-import { copiedText } from "../_kit/copy-link";
+import { copyText } from "../_kit/clipboard";
 import { download } from "../_kit/download";
 import { pageAt } from "../_kit/pages";
 import { Wordmark } from "../_kit/wordmark";
@@ -171,16 +171,18 @@ async function fetched(): Promise<string> {
   return answer.text();
 }
 
-/** Puts the run into the address, and on the clipboard where the browser has one (not on plain http). */
+/** Copies a link to the run and also puts it in the address bar, in case copying fails. */
 function ShareButton({ desk, className }: { readonly desk: Desk; readonly className: string }) {
   const [said, setSaid] = useState<string | null>(null);
   async function share(): Promise<void> {
-    const address = `${soloAddress()}#${await desk.link()}`;
+    const link = desk.link().then((fragment) => `${soloAddress()}#${fragment}`);
+    const copying = copyText(link);
+    const address = await link;
     const isHere = address.split("#")[0] === location.href.split(/[?#]/)[0];
     if (isHere) history.replaceState(null, "", address);
-    const isCopied = await copiedText(address);
+    const isCopied = await copying;
     if (!isCopied && !isHere) location.assign(address);
-    setSaid(isCopied ? "Copied" : "It is in the address bar");
+    setSaid(isCopied ? "Copied" : "Link is in the address bar");
     setTimeout(() => setSaid(null), 2500);
   }
   return (
