@@ -15,7 +15,11 @@ type Step = {
   readonly inBackground?: boolean;
   readonly alone?: boolean;
 };
-type Outcome = { readonly name: string; readonly status: "passed" | "failed" | "skipped" };
+type Outcome = {
+  readonly name: string;
+  readonly status: "passed" | "failed" | "skipped";
+  readonly detail?: string | undefined;
+};
 
 const reportOf = (name: string) => `${process.cwd()}/test-results/${name}.xml`;
 const flags = (projects: readonly string[]) => projects.map((project) => `--project=${project}`);
@@ -86,6 +90,7 @@ function testsIn(junit: string): Outcome[] {
     .map((test) => ({
       name: `${/ classname="(.*?)"/s.exec(test)?.[1]}: ${/ name="(.*?)"/s.exec(test)?.[1]}`,
       status: /<(failure|error)\b/.test(test) ? "failed" : test.includes("<skipped") ? "skipped" : "passed",
+      detail: /<(?:failure|error)\b[^>]*>(.*?)<\/(?:failure|error)>/s.exec(test)?.[1]?.slice(0, 1500),
     }));
 }
 
@@ -103,6 +108,8 @@ for (const step of new Set(names.flatMap((name) => suites[name] ?? []))) {
 }
 const outcomes = (await Promise.all(running)).flat();
 const count = (status: Outcome["status"]) => outcomes.filter((each) => each.status === status).length;
-for (const { name, status } of outcomes) if (status !== "passed") console.log(`${status}: ${name}`);
+// Failures are repeated here because a CI log may keep only its end.
+for (const { name, status, detail = "" } of outcomes)
+  if (status !== "passed") console.log(`${status}: ${name}${detail}`);
 console.log(`\n${count("passed")} passed, ${count("failed")} failed, ${count("skipped")} skipped`);
 process.exitCode = count("failed") === 0 ? 0 : 1;
