@@ -99,3 +99,21 @@ export function createClientOps(): ClientOps {
     open: () => open.values(),
   };
 }
+
+/**
+ * Picks out the one completion of each operation that its client saw. The serving site traces a completion too, but
+ * its "ok" may never arrive. Feed it every event; it returns null for all others.
+ */
+export function createClientCompletions(): (event: TraceEvent) => Completion | null {
+  /** The client's node, or null once the operation has completed. */
+  const clients = createRecent<string, string | null>(2 * callsKept);
+  return (event) => {
+    if (event.kind === "invoke" && clients.get(event.id) === undefined) clients.set(event.id, event.site);
+    if (!isCompletion(event)) return null;
+    const client = clients.get(event.id);
+    // A truncated trace may lack the invocation.
+    if (client !== undefined && client !== event.site) return null;
+    clients.set(event.id, null);
+    return event;
+  };
+}

@@ -1,8 +1,8 @@
 import type { PodFigures } from "../protocol/lab/picture";
 import type { TraceEvent } from "../protocol/trace";
+import { createClientCompletions } from "./operations";
 import { createFailoverWatch } from "./outages/failovers";
-import { isCompletion, isRead, isServed } from "./outcomes";
-import { createRecent } from "./recent";
+import { isRead, isServed } from "./outcomes";
 
 /** How operations ended, each counted once, and how often somebody else came to lead. */
 export type Tally = {
@@ -12,11 +12,9 @@ export type Tally = {
   readonly goOnFrom: (figures: PodFigures) => void;
 };
 
-const endsKept = 20_000;
-
 /** Starts before the first event. */
 export function createTally(): Tally {
-  const ended = createRecent<string, true>(endsKept);
+  const completionIn = createClientCompletions();
   const failovers = createFailoverWatch();
   const count = { writesOk: 0, writesFailed: 0, writesUnknown: 0, readsOk: 0, readsFailed: 0, failovers: 0 };
   let served = 0;
@@ -25,13 +23,13 @@ export function createTally(): Tally {
   return {
     add(event) {
       if (failovers.add(event) !== null) count.failovers += 1;
-      if (!isCompletion(event) || ended.get(event.id) !== undefined) return;
-      ended.set(event.id, true);
+      const end = completionIn(event);
+      if (end === null) return;
       asked += 1;
-      if (isServed(event.kind, event.kind === "ok" ? null : event.error)) served += 1;
-      if (isRead(event.f)) count[event.kind === "ok" ? "readsOk" : "readsFailed"] += 1;
-      else if (event.kind === "ok") count.writesOk += 1;
-      else count[event.kind === "fail" ? "writesFailed" : "writesUnknown"] += 1;
+      if (isServed(end.kind, end.kind === "ok" ? null : end.error)) served += 1;
+      if (isRead(end.f)) count[end.kind === "ok" ? "readsOk" : "readsFailed"] += 1;
+      else if (end.kind === "ok") count.writesOk += 1;
+      else count[end.kind === "fail" ? "writesFailed" : "writesUnknown"] += 1;
     },
     read: () => ({ ...count, availabilityPct: asked === 0 ? null : (100 * served) / asked }),
     goOnFrom({

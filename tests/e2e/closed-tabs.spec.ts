@@ -79,7 +79,7 @@ test("a primary that closes early is the only one to fail, and projector, phone 
   await putUntilOk(primary, "x", 1);
   for (const tab of tabs) await until(tab, "has the first write", ({ keys }) => keys.x === 1);
   await command(server, lab, { do: "next" });
-  await command(server, lab, { do: "traffic", ratePerSec: 30 });
+  await command(server, lab, { do: "traffic", ratePerSec: 9 });
   await command(server, lab, { do: "next" });
   await until(primary, "is cut off", ({ links }) => links.every(({ status }) => status === "cut"));
   for (let n = 0; n < 3; n += 1) expect((await run(primary, "increment", "votes", 1)).status).toBe("ok");

@@ -1,7 +1,7 @@
 import type { PodFigures } from "../../protocol/lab/picture";
 import type { TraceEvent } from "../../protocol/trace";
-import type { Ended } from "../operations";
-import { isCompletion, isRead } from "../outcomes";
+import { createClientCompletions, type Ended } from "../operations";
+import { isRead } from "../outcomes";
 import { createRecent } from "../recent";
 import { fatesOn, isSilentConflict } from "./fates";
 import { type Fate, isLoss, standingOn } from "./standing";
@@ -48,6 +48,7 @@ type OnKey = {
 /** Starts before the first event. Only keys of which something has changed are judged anew. */
 export function createJudge(): Judge {
   const log = createWriteLog();
+  const completionIn = createClientCompletions();
   const ends = createRecent<string, "ok" | "fail" | "unknown">(2 * writesKept);
   const keys = new Map<string, OnKey>();
   const settled = { lostWrites: 0, silentConflicts: 0 };
@@ -93,9 +94,10 @@ export function createJudge(): Judge {
   return {
     add(event) {
       log.add(event);
-      if (!isCompletion(event) || isRead(event.f) || ends.get(event.id) !== undefined) return;
-      ends.set(event.id, event.kind);
-      answered.add(event.key);
+      const end = completionIn(event);
+      if (end === null || isRead(end.f)) return;
+      ends.set(end.id, end.kind);
+      answered.add(end.key);
     },
     write: log.get,
     counts,

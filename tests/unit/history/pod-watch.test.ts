@@ -48,6 +48,26 @@ test("operations are counted once, by how they ended", () => {
   });
 });
 
+test("a write whose acknowledgement never reached its client is neither saved nor lost", () => {
+  const overwritten = [
+    [0, "coordinator", view(null, 1, "active-active")],
+    [1, "edge", invoke("s:1")],
+    [2, "a", arrival("append", "s:1", { a: 1 }, null)],
+    [2, "a", done("s:1", "a")],
+    [2, "b", arrival("append", "t:1", { b: 1 }, null)],
+    [3, "b", arrival("apply", "s:1", { a: 1 }, "t:1", "t:1")],
+  ] as const;
+  expect(figures(...overwritten, [4, "edge", done("s:1", "a")])).toMatchObject({
+    writesOk: 1,
+    lostWrites: 1,
+  });
+  expect(figures(...overwritten, [4, "edge", notDone("unknown", "s:1", "TIMEOUT")])).toMatchObject({
+    writesOk: 0,
+    writesUnknown: 1,
+    lostWrites: 0,
+  });
+});
+
 test("a conflict is seen as soon as one site has met both writes, and forgiven when it was knowing", () => {
   const met = [
     [0, "coordinator", view(null, 1, "active-active")],
