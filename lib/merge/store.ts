@@ -75,6 +75,8 @@ export type MergeStore = {
   /** True where `apply` would not find it early. */
   readonly isDue: (op: ReplicatedOp) => boolean;
   readonly read: (rule: MergeRule, key: string) => ShownValue;
+  /** See `Rule.stalledWrites`. */
+  readonly stalledWrites: (rule: MergeRule, key: string) => string[] | null;
   /** What a reader of the key has now read. */
   readonly context: (key: string) => Vector;
   readonly version: (rule: MergeRule, key: string) => string | null;
@@ -151,6 +153,7 @@ export function createMergeStore(
     apply: (op, wall) => apply(state, op, wall),
     isDue: (op) => isDue(state, op),
     read: (rule, key) => readKey(state, rule, key),
+    stalledWrites: (rule, key) => state.rules.by[rule].stalledWrites?.(key) ?? null,
     context: (key) => readAt(state, key),
     version: (rule, key) => versionOf(state, rule, key),
     versionMet: (rule, op) => versionMet(state, rule, op),

@@ -1,16 +1,13 @@
 import type { Fault } from "../merge/rules/merge-function";
+import { runawayMessages } from "../merge/rules/runaway";
 import { linesBefore } from "./source";
 
-export const limitMessages = {
-  fuel: "it never ends, or does too much work",
-  memory: "it needs too much memory",
-  nesting: "it is nested too deeply",
-} as const;
+export const limitMessages = { ...runawayMessages, nesting: "it is nested too deeply" } as const;
 
 /** QuickJS's messages are kept where a student knows them from a browser. */
 const plainMessages: ReadonlyMap<string, string> = new Map([
-  ["interrupted", "it never ends"],
-  ["stack overflow", "it calls itself without end"],
+  ["interrupted", limitMessages.fuel],
+  ["stack overflow", "it overflows the stack, probably through infinite recursion"],
   ["out of memory", limitMessages.memory],
   ["unexpected token in expression: ''", "the code ends too early"],
 ]);
@@ -26,7 +23,8 @@ export function faultOf(thrown: unknown, program: string): Fault {
   const message = String(thrown.message);
   const lines = program.split("\n");
   const asyncAt = asyncSymptoms.test(message) ? lines.findIndex((text) => asyncFunction.test(text)) : -1;
-  if (asyncAt >= 0) return { why: "a merge cannot be async: remove async and await", line: asyncAt + 1 };
+  if (asyncAt >= 0)
+    return { why: "a merge function cannot be async: remove async and await", line: asyncAt + 1 };
   const stack = "stack" in thrown ? String(thrown.stack) : "";
   const [, row = 0, column = 1] = /merge\.js:(\d+)(?::(\d+))?/.exec(stack) ?? [];
   const line = Number(row) - linesBefore;

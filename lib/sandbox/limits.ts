@@ -9,7 +9,9 @@ export const limits = {
   /** Steps of ten thousand jumps and calls in the script. */
   steps: 100,
   /** All work of the interpreter, including built-in functions; see `metering.ts`. */
-  fuel: 80_000_000,
+  fuel: { base: 16_000_000, perChar: 20_000, max: 80_000_000 },
+  /** With less fuel left, the script is interrupted at its next step: an interrupt has a line number, a trap has none. */
+  fuelReserve: 2_000_000,
   resultChars: 16 * 1024,
   /** Levels of a value, and of brackets in a program: reading and writing them costs the browser's own stack. */
   depth: 32,
@@ -17,3 +19,9 @@ export const limits = {
   outputLines: 50,
   outputLineChars: 500,
 } as const;
+
+/** Fuel grows with the size of the arguments, so an infinite loop over a class's small values is stopped quickly. */
+export function fuelFor(argumentChars: number): number {
+  const { base, perChar, max } = limits.fuel;
+  return Math.min(max, base + perChar * argumentChars);
+}

@@ -8,8 +8,8 @@ export type Snapshot = { readonly statics: Uint8Array; readonly heap: Uint8Array
 export type Machine = {
   readonly context: QuickJSContext;
   readonly snapshot: () => Snapshot;
-  /** Also resets the limits. */
-  readonly restore: (snapshot: Snapshot) => void;
+  /** Also resets the limits, and the fuel to `allowance`. */
+  readonly restore: (snapshot: Snapshot, allowance?: number) => void;
   /** Zeroes the heap, so that the next snapshot carries no garbage of earlier calls. Call `restore` next. */
   readonly wipe: () => void;
   /** What ran out since the last `restore`. */
@@ -36,7 +36,7 @@ export async function startMachine(): Promise<Machine> {
   let steps = 0;
   runtime.setInterruptHandler(() => {
     steps += 1;
-    return steps > limits.steps;
+    return steps > limits.steps || fuel.value < limits.fuelReserve;
   });
   const context = runtime.newContext({
     intrinsics: {
@@ -57,11 +57,11 @@ export async function startMachine(): Promise<Machine> {
       statics: bytes.slice(0, heapStart - reservedStackBytes),
       heap: bytes.slice(heapStart, usedBytes(new Int32Array(memory.buffer))),
     }),
-    restore({ statics, heap }) {
+    restore({ statics, heap }, allowance = limits.fuel.max) {
       bytes.set(statics);
       bytes.set(heap, heapStart);
       stackPointer.value = heapStart;
-      fuel.value = limits.fuel;
+      fuel.value = allowance;
       steps = 0;
       isFull = false;
     },

@@ -19,7 +19,8 @@ export function loadQuickJs(memory: WebAssembly.Memory): Promise<MeteredQuickJs>
 
 /**
  * The single-file build embeds its binary and passes it to nothing but `WebAssembly.instantiate`, so that is the only
- * place to instrument it. Our call is recognised by its memory; any other passes through.
+ * place to instrument it: the documented hooks (`wasmBinary`, `wasmModule`, `instantiateWasm`) take a binary but
+ * never provide the embedded one. Our call is recognised by its memory; any other passes through.
  */
 async function load(wasmMemory: WebAssembly.Memory): Promise<MeteredQuickJs> {
   const { instantiate } = WebAssembly;

@@ -3,7 +3,7 @@ import type { Json } from "../kernel/json";
 import { err, ok, type Result } from "../kernel/result";
 import type { CallMerge, Fault } from "../merge/rules/merge-function";
 import { faultOf, limitMessages, missingBrace } from "./faults";
-import { limits } from "./limits";
+import { fuelFor, limits } from "./limits";
 import { type Machine, type Snapshot, startMachine } from "./machine";
 import { realmSource } from "./realm";
 import { bracketDepth, fileName, unwrapped, withoutExports, wrapped } from "./source";
@@ -92,7 +92,7 @@ function run(realm: Realm, { script, call, snapshot, outcomes }: Compiled, args:
   if (known !== undefined) return known;
   const { context } = realm;
   const outcome = attempt(realm, () => {
-    realm.restore(snapshot);
+    realm.restore(snapshot, fuelFor(args.length));
     const called = context.callFunction(call, context.undefined, context.newString(args));
     if (called.error !== undefined) return err(faultOf(context.dump(called.error), script));
     return ok(context.getString(called.value));

@@ -68,7 +68,7 @@ export function traced<T extends { readonly op: ReplicatedOp } | null>(
   const epoch = site.leadership.epoch;
   const position = { epoch, lsn: seq };
   const shows = held.store.versionMet(rule, made);
-  const beside = unsettled(held.store, rule, key);
+  const beside = held.store.stalledWrites(rule, key) ?? unsettled(held.store, rule, key);
   const isSettled = before.length > 0 && beside.length === 0;
   record(site, {
     kind,

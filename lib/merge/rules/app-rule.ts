@@ -13,6 +13,7 @@ import { isTransfer } from "./bounded";
 import { createDeltaSums } from "./delta-sums";
 import { valueUnder } from "./lww-value";
 import type { Plan, Rule, RuleSite, WantedWrite } from "./rule";
+import { isRunaway } from "./runaway";
 import { createSiblingRule } from "./sibling-rule";
 import { type Context, type Fold, presentIn, unfolded } from "./siblings";
 import { createVersions } from "./versions";
@@ -26,11 +27,19 @@ export function createAppRule(site: RuleSite): Rule {
   let seenByAll: Vector = {};
   const sums = createDeltaSums();
   const versions = createVersions();
+  /**
+   * Keys whose last merge hit a sandbox limit. Receipts and the trace assume that the next one would too, or catching
+   * up after a partition would run the function to its limit once per write. Reads and writes never assume it, so
+   * replicas still agree.
+   */
+  const stalled = new Set<string>();
 
   const fold: Fold = (all, key) => {
+    stalled.delete(key);
     const program = programFor(rules, key);
     if (program !== null && all.length > 1) {
       const merged = versions.show(key, program);
+      if (!merged.ok && isRunaway(merged.error.why)) stalled.add(key);
       return merged.ok ? merged : { fault: merged.error.why };
     }
     // One value alone is what its writer made of all that it had read: there is nothing to merge.
@@ -39,7 +48,8 @@ export function createAppRule(site: RuleSite): Rule {
   };
   const beside = createSiblingRule(site, "app", {
     fold,
-    by: (key, all) => ("value" in fold(all, key) ? ruleWords(rulesAbout(rules, key)) : null),
+    by: (key, all) =>
+      !stalled.has(key) && "value" in fold(all, key) ? ruleWords(rulesAbout(rules, key)) : null,
   });
   const told = (key: string) => versions.within(key, seenByAll);
   const shown = (key: string) => {
@@ -76,9 +86,15 @@ export function createAppRule(site: RuleSite): Rule {
       if (op.deltas !== undefined) sums.take(op.op.key, write, op.deltas);
       keepVersion(op);
       beside.take(op, write);
+      if (stalled.has(op.op.key) && beside.map.get(op.op.key).length < 2) stalled.delete(op.op.key);
     },
     told,
     standing: (key) => ("fault" in fold(beside.map.get(key), key) ? presentIn(beside.map.get(key)) : []),
+    stalledWrites(key) {
+      if (!stalled.has(key)) return null;
+      const all = beside.map.get(key);
+      return presentIn(all).length > 1 ? all.map(({ write }) => write.opId) : [];
+    },
     isPlain: ({ deltas }) => deltas === undefined,
     mayAgree: (key) => rulesAbout(rules, key).length === 0,
     holds: (key) => beside.holds(key) || sums.has(key) || versions.has(key),
@@ -100,6 +116,7 @@ export function createAppRule(site: RuleSite): Rule {
     follow(next) {
       if (canonicalJson(next) === canonicalJson(rules)) return false;
       rules = next;
+      stalled.clear();
       return true;
     },
     reconsider(key) {

@@ -46,6 +46,8 @@ export type Rule = {
   readonly told?: (key: string) => Vector;
   /** The values that stand side by side; none where this rule makes one of them. */
   readonly standing?: (key: string) => readonly Present[];
+  /** The siblings of a key whose merge function last hit a sandbox limit, without running it again; otherwise null. */
+  readonly stalledWrites?: (key: string) => string[] | null;
   /** False for a write in which this rule sees more than a value for the whole key. */
   readonly isPlain?: (op: ReplicatedOp) => boolean;
   /** True for a write that no client asked for, and that concerns no other rule. */

@@ -91,3 +91,14 @@ test("[M45] what everybody has read is forgotten, and whoever has read less must
   expect(() => lima.write(empty, 1000, "app", reading)).toThrow("REVISION_CONFLICT");
   expect(() => lima.write(empty, 1000, "app", old())).not.toThrow();
 });
+
+test("[M44] a replica that hit a limit on an intermediate state agrees with one that never saw that state", () => {
+  const pod = podWith("function merge(a, b) { while (a.length === b.length); return [...a, ...b]; }");
+  const [pune, lima] = pod;
+  write(pune, add("milk"));
+  write(lima, add("tea"), add("soap"));
+  exchange(...pod);
+  expect([pune, lima].map(({ store }) => store.stalledWrites("app", "it") !== null)).toEqual([true, false]);
+  for (const site of pod) expect(shownBy(site).value).toEqual(["milk", "soap", "tea"]);
+  expect(new Set(pod.map(({ store }) => store.digest("app"))).size).toBe(1);
+});

@@ -8,8 +8,10 @@ beforeAll(async () => {
 
 const merge = (body: string) => `function merge(a, b, before) {\n  ${body}\n}`;
 const result = (program: string, ...args: Parameters<Sandbox["call"]>[1]) => sandbox.call(program, args);
+/** An argument large enough for the most fuel, so that the other limits are reached first. */
+const large = "x".repeat(4000);
 const why = (program: string) => {
-  const called = result(program, 1, 2, 3);
+  const called = result(program, 1, 2, 3, large);
   return called.ok ? `no fault: ${JSON.stringify(called.value)}` : called.error;
 };
 
@@ -40,9 +42,9 @@ test("inside is no clock, no chance, no way out and no second program", () => {
 
 test.each([
   ["return a.foo.bar;", "cannot read property 'bar' of undefined", 2],
-  ["while (true) {}", "it never ends", null],
-  ["return /^(a+)+$/.test('a'.repeat(40) + 'b');", "it never ends", 2],
-  ["return merge(a);", "it calls itself without end", 2],
+  ["while (true) {}", "it does too much work, perhaps in an infinite loop", null],
+  ["return /^(a+)+$/.test('a'.repeat(40) + 'b');", "it does too much work, perhaps in an infinite loop", 2],
+  ["return merge(a);", "it overflows the stack, probably through infinite recursion", 2],
   ["let all = [a]; for (;;) all = all.concat(all);", "it needs too much memory", 2],
   ["return 'x'.repeat(1e7);", "it needs too much memory", null],
   ["return 'x'.repeat(1e5);", "the result is too large", null],
@@ -147,6 +149,7 @@ test.each([
   expect(why(merge(`let all = []; ${body} return 1;`))).toMatchObject({
     why: expect.stringContaining(words),
   });
+  expect(result(merge(`let all = []; ${body} return 1;`), 1, 2).ok).toBe(false);
   expect(result(merge("return a;"), body)).toEqual({ ok: true, value: body });
 });
 
@@ -176,4 +179,9 @@ test("a fresh and a used sandbox run out of fuel at the same iteration", async (
 test("memory that held only zeros is rolled back too", () => {
   const program = `const counts = Array(5000).fill(0);\n${merge("return ++counts[2500];")}`;
   for (const n of [1, 2]) expect(result(program, n)).toEqual({ ok: true, value: 1 });
+});
+
+test("larger arguments are allowed more work", () => {
+  const program = merge("let all = []; while (all.length < 1500) all = [...all, 0]; return 1;");
+  expect([result(program, "x").ok, result(program, large).ok]).toEqual([false, true]);
 });
