@@ -3,6 +3,7 @@ import { useId, useState } from "react";
 import type { Act } from "@/lib/lesson/schema";
 import { TextField } from "../_kit/field";
 import { PhraseButton, PhraseMenuFrame, stopOf } from "../_kit/phrase";
+import { GrowingField } from "./growing-field";
 import type { Control, Phrase, Sentence } from "./phrase";
 
 /** An act read aloud; every underlined word can be changed where it stands. */
@@ -162,33 +163,18 @@ function Options({ control: { label, options }, onChange }: Of<"one">) {
   );
 }
 
-/** Words as they are typed. What would be no lesson, a line without a word, waits until there is one. */
 function OwnText({ control, lang, onChange }: Of<"text"> & { readonly lang: string }) {
-  const { label, value, most, mayBeEmpty = false, note, change } = control;
-  const [typed, setTyped] = useState<string | null>(null);
-  const id = useId();
+  const { label, value, most, mayBeEmpty, note, change } = control;
   return (
     <div className="px-3 py-1.5 lg:px-4">
-      <label htmlFor={id} className="flex justify-between gap-4 text-note text-muted">
-        {label}
-        {note !== undefined && <span id={`${id}-note`}>{note}</span>}
-      </label>
-      <textarea
-        id={id}
+      <GrowingField
+        label={label}
+        note={note}
         lang={lang}
-        dir="auto"
-        rows={1}
+        value={value}
         maxLength={most}
-        aria-describedby={note === undefined ? undefined : `${id}-note`}
-        value={typed ?? value}
-        onBlur={() => setTyped(null)}
-        onChange={({ target }) => {
-          const text = target.value.replaceAll("\n", " ");
-          const isWord = mayBeEmpty || text.trim() !== "";
-          setTyped(isWord ? null : text);
-          if (isWord) onChange(change(text), label);
-        }}
-        className="block field-sizing-content min-h-10 w-full resize-none rounded-lg border border-outline bg-surface px-3 py-1.5 leading-snug"
+        mayBeEmpty={mayBeEmpty}
+        onChange={(text) => onChange(change(text), label)}
       />
     </div>
   );

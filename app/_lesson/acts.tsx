@@ -6,6 +6,7 @@ import { systemWords } from "@/lib/lesson/system-words";
 import { Button } from "../_kit/button";
 import type { LessonChange } from "./draft";
 import { keptLessons } from "./kept";
+import { isUnparsed } from "./unparsed";
 
 /** The acts in their order. */
 export function ActList({
@@ -104,7 +105,7 @@ export function AddAct({
 }) {
   const bundled = actsToTake().map((lesson) => ({ ...lesson, lang: "en" }));
   const own = keptLessons()
-    .filter((kept) => kept.id !== without)
+    .filter((kept) => kept.id !== without && !isUnparsed(kept))
     .map(({ id, lesson }) => ({ ...lesson, id, lang: languageOf(lesson) ?? "en" }));
   return (
     <div className="text-words tracking-normal text-text">

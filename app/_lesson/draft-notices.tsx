@@ -29,19 +29,26 @@ export function InvalidSource({
   onDiscard,
 }: {
   readonly text: string;
-  readonly onDiscard: () => void;
+  /** Null if there is no valid version to go back to. */
+  readonly onDiscard: (() => void) | null;
 }) {
   const read = useMemo(() => readSource(text), [text]);
   return (
     <Notice look="warn" title="The file has an error">
       {!read.ok && <p>{read.error}</p>}
-      <p>
-        Fix it under File before making other changes. Until then, links and classes use the last valid
-        version.
-      </p>
-      <Button size="small" className="mt-2" onClick={onDiscard}>
-        Restore the last valid version
-      </Button>
+      {onDiscard === null ? (
+        <p>Correct the text above. The lesson opens as soon as it is valid.</p>
+      ) : (
+        <>
+          <p>
+            Fix it under File before making other changes. Until then, links and classes use the last valid
+            version.
+          </p>
+          <Button size="small" className="mt-2" onClick={onDiscard}>
+            Restore the last valid version
+          </Button>
+        </>
+      )}
     </Notice>
   );
 }

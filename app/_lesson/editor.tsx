@@ -17,10 +17,11 @@ import { actsMost, changedDraft, type LessonChange } from "./draft";
 import { InvalidSource, Warnings } from "./draft-notices";
 import { FileView, Problems } from "./file";
 import type { KeptLesson } from "./kept";
-import { linkOf } from "./link";
+import { linkOf, linkTo } from "./link";
 import { titleChars } from "./phrase";
 import { sentencesOf } from "./sentences";
 import { TrialPanel } from "./trial-panel";
+import { isUnparsed } from "./unparsed";
 import { useAutosave } from "./use-autosave";
 import { useTrial } from "./use-trial";
 
@@ -42,13 +43,15 @@ export function Editor({
   readonly from: "somebody" | "here";
 }) {
   const [draft, dispatch] = useReducer(changedDraft, { ...opened, at: 0, before: [], typing: null });
-  const [view, setView] = useState<View>("act");
+  const hasLesson = !isUnparsed(draft);
+  const [chosenView, setView] = useState<View>(hasLesson ? "act" : "file");
+  const view = hasLesson ? chosenView : "file";
   const [open, setOpen] = useState<string | null>(null);
   const [isWatched, setWatched] = useState(false);
   const { lesson, source, invalidSource, at, problems, before } = draft;
   const lang = languageOf(lesson) ?? "en";
   const act = must(lesson.acts[at], "an act is looked at");
-  const trial = useTrial(lesson, at);
+  const trial = useTrial(lesson, at, hasLesson);
   const isChanged = before.length > 0;
   const { id, hasFailed, isCopy, save } = useAutosave(opened, draft);
   const { isBusy, create, problem, keyField } = useCreateLab();
@@ -62,7 +65,7 @@ export function Editor({
   }
   function link(): Promise<string> {
     save();
-    return linkOf(lesson);
+    return hasLesson ? linkOf(lesson) : linkTo(invalidSource);
   }
   function start(): void {
     save();
@@ -76,7 +79,10 @@ export function Editor({
   const fileNotices = (
     <>
       {invalidSource !== undefined && (
-        <InvalidSource text={invalidSource} onDiscard={() => dispatch({ do: "discard-invalid" })} />
+        <InvalidSource
+          text={invalidSource}
+          onDiscard={hasLesson ? () => dispatch({ do: "discard-invalid" }) : null}
+        />
       )}
       <Problems problems={problems} />
       <Warnings lesson={lesson} source={source} />
@@ -87,7 +93,7 @@ export function Editor({
       <Rehearsal lesson={lesson} first={at} back="Back to the lesson" onClose={() => setWatched(false)} />
     );
   return (
-    <main className="board grid min-h-dvh grid-cols-[minmax(0,1fr)] lg:h-dvh lg:grid-cols-[minmax(0,1fr)_26.25rem]">
+    <main className="board grid min-h-page grid-cols-[minmax(0,1fr)] lg:h-page lg:grid-cols-[minmax(0,1fr)_26.25rem]">
       <div className="flex min-h-0 flex-col px-6 pt-6 lg:overflow-y-auto lg:px-10">
         <header className="flex flex-wrap items-center gap-x-2.5 gap-y-3">
           <h1 className="min-w-0 flex-1 basis-80">
@@ -110,7 +116,7 @@ export function Editor({
           >
             File
           </button>
-          <CopyLink link={link} of={lesson} className={bar} />
+          <CopyLink link={link} of={hasLesson ? lesson : invalidSource} className={bar} />
           {invalidSource === undefined ? (
             <button type="button" className={bar} onClick={saveFile}>
               Save
@@ -119,13 +125,13 @@ export function Editor({
             <ConfirmButton
               text="Save"
               question="Save a file with an error?"
-              explain="Your text is saved as you typed it. Faultline cannot open the file until the error is fixed."
+              explain="Your text is saved as you typed it. The lesson in it cannot run until the error is fixed."
               confirm="Save anyway"
               onConfirm={saveFile}
             />
           )}
         </header>
-        {from === "somebody" && !isChanged && (
+        {from === "somebody" && hasLesson && !isChanged && (
           <p className="mt-4 text-words text-muted">
             Somebody else made this lesson:{" "}
             {lesson.acts.length === 1 ? "1 act" : `${lesson.acts.length} acts`}, {lesson.minutes} minutes.
@@ -146,7 +152,7 @@ export function Editor({
           {view !== "file" && fileNotices}
         </div>
         <div className="mt-7 grid flex-1 grid-cols-[minmax(0,1fr)] gap-x-10.5 gap-y-6 pb-8 lg:grid-cols-[14.75rem_minmax(0,1fr)]">
-          <div>
+          <div className={hasLesson ? undefined : "invisible max-lg:hidden"}>
             <ActList
               {...{ acts: lesson.acts, lang, at }}
               isAdding={view === "add"}
@@ -194,20 +200,22 @@ export function Editor({
           </article>
         </div>
       </div>
-      <TrialPanel {...{ act, trial, lang }} onChange={changeAct} onWatch={() => setWatched(true)}>
-        {keyField && <div className="mb-3">{keyField}</div>}
-        <p role="alert" className="mb-2 text-note empty:hidden">
-          {problem}
-        </p>
-        <button
-          type="button"
-          disabled={isBusy}
-          className="min-h-16 w-full rounded-[1.625rem] bg-text text-[1.75rem] font-strong tracking-[-0.03em] text-canvas disabled:opacity-60 lg:min-h-21"
-          onClick={start}
-        >
-          Start with my class
-        </button>
-      </TrialPanel>
+      {hasLesson && (
+        <TrialPanel act={act} trial={trial} lang={lang} onChange={changeAct} onWatch={() => setWatched(true)}>
+          {keyField && <div className="mb-3">{keyField}</div>}
+          <p role="alert" className="mb-2 text-note empty:hidden">
+            {problem}
+          </p>
+          <button
+            type="button"
+            disabled={isBusy}
+            className="min-h-16 w-full rounded-[1.625rem] bg-text text-[1.75rem] font-strong tracking-[-0.03em] text-canvas disabled:opacity-60 lg:min-h-21"
+            onClick={start}
+          >
+            Start with my class
+          </button>
+        </TrialPanel>
+      )}
     </main>
   );
 }

@@ -21,10 +21,11 @@ export function FileView({
       <textarea
         aria-label="The lesson as a file"
         spellCheck={false}
+        translate="no"
         lang={lang}
         value={text}
         onChange={({ target }) => onChange(target.value)}
-        className="block h-[min(60dvh,44rem)] w-full resize-y rounded-2xl border border-outline bg-surface p-4 font-mono text-note leading-relaxed"
+        className="block h-[min(52dvh,44rem)] w-full resize-y rounded-2xl border border-outline bg-surface p-4 font-mono text-note leading-relaxed"
       />
       <div role="status" className="mt-2 grid gap-2">
         {children}

@@ -56,11 +56,11 @@ async function lessonWanted(): Promise<Result<Wanted, string>> {
     const read = await lessonInLink(fragment);
     if (!read.ok) return read;
     // Copy link leaves the link in the address bar. Reloading it must resume the draft, not duplicate it.
-    const { lesson, source } = read.value;
+    const { lesson, source, invalidSource } = read.value;
     const same = keptLessons().find((kept) =>
       source === undefined
         ? fileOf(kept.lesson) === fileOf(lesson)
-        : source === (kept.invalidSource ?? kept.source),
+        : (invalidSource ?? source) === (kept.invalidSource ?? kept.source),
     );
     return ok(
       same === undefined ? { opened: { ...newDraftRef(), ...read.value }, from: "somebody" } : own(same),

@@ -3,8 +3,10 @@ import { type Mended, mendedLesson } from "@/lib/lesson/mended";
 import { lessonVersion, plainLesson } from "@/lib/lesson/read";
 import type { Lesson } from "@/lib/lesson/schema";
 import { limits } from "@/lib/protocol/limits";
-import { readSource } from "@/lib/tools/lesson/lesson-file";
+import { hasSyntaxError, readSource } from "@/lib/tools/lesson/lesson-file";
 import { fromFragment, toFragment } from "../_kit/fragment";
+import type { LessonContent } from "./draft";
+import { unparsedFile } from "./unparsed";
 
 /** The first character says how the rest is written, so that a later version can still read it. */
 const written = "1";
@@ -22,16 +24,15 @@ export async function linkTo(plain: unknown): Promise<string> {
 }
 
 /** Reads the fragment of such an address; the error is a sentence for whoever opened it. */
-export async function lessonInLink(
-  fragment: string,
-): Promise<Result<Mended & { readonly source?: string }, string>> {
+export async function lessonInLink(fragment: string): Promise<Result<Mended & LessonContent, string>> {
   if (!fragment.startsWith(written)) return err("This link was made by a newer version of Faultline.");
   try {
     // Escaping a file's text as JSON can double its size.
     const content = await fromFragment(fragment.slice(1), 2 * limits.lessonBytes);
     if (typeof content !== "string") return mendedLesson(content);
     const read = readSource(content);
-    return read.ok ? ok({ ...read.value, source: content }) : read;
+    if (read.ok) return ok({ ...read.value, source: content });
+    return hasSyntaxError(content) ? ok({ ...unparsedFile(content), problems: [] }) : read;
   } catch {
     return err("This link is incomplete. Ask for it again, and copy all of it.");
   }

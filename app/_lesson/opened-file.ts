@@ -1,7 +1,7 @@
 import { stringify } from "yaml";
 import { ok, type Result } from "@/lib/kernel/result";
 import { limits } from "@/lib/protocol/limits";
-import { readSource, tooLong } from "@/lib/tools/lesson/lesson-file";
+import { hasSyntaxError, readSource, tooLong } from "@/lib/tools/lesson/lesson-file";
 import { readValueOf } from "@/lib/tools/reading/document";
 import { textIn } from "../_kit/file-text";
 import { linkTo } from "./link";
@@ -13,6 +13,6 @@ export async function linkOfFile(file: Blob): Promise<Result<string, string>> {
   // The editor shows and saves YAML.
   const json = readValueOf(text.value, true);
   const lesson = readSource(text.value);
-  if (!lesson.ok) return lesson;
+  if (!lesson.ok && !hasSyntaxError(text.value)) return lesson;
   return ok(await linkTo(json.ok ? stringify(json.value) : text.value));
 }

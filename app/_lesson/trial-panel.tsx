@@ -191,7 +191,9 @@ function Broken({ runs }: { readonly runs: Runs }) {
   return (
     <p className="mt-3 text-words">
       In {broken.length} of {runs.length} runs it does not show what its file promises:{" "}
-      <code className="text-note">{JSON.stringify(first)}</code>
+      <code translate="no" className="text-note">
+        {JSON.stringify(first)}
+      </code>
     </p>
   );
 }

@@ -26,7 +26,7 @@ const newBots = () =>
   Array.from({ length: handsHere() }, () => createLastAsked<TrialQuestion, TrialAnswer>(hire));
 
 /** Has bots play an act as soon as something about it changes that a run depends on. */
-export function useTrial(lesson: Lesson, at: number): Trial {
+export function useTrial(lesson: Lesson, at: number, isEnabled: boolean): Trial {
   const act = must(lesson.acts[at], "an act of this lesson");
   const [trials, setTrials] = useState<Trials>(new Map());
   const bots = useRef<ReturnType<typeof newBots> | null>(null);
@@ -41,7 +41,7 @@ export function useTrial(lesson: Lesson, at: number): Trial {
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: acts of one name are played alike.
   useEffect(() => {
-    if (isKnown) return;
+    if (isKnown || !isEnabled) return;
     bots.current ??= newBots();
     const crowd = bots.current;
     function onAnswer(answer: TrialAnswer): void {
@@ -61,7 +61,7 @@ export function useTrial(lesson: Lesson, at: number): Trial {
       }
     }, pauseMs);
     return () => clearTimeout(timer);
-  }, [name]);
+  }, [name, isEnabled]);
   return trials.get(name) ?? nothing;
 }
 

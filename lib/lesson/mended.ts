@@ -59,7 +59,7 @@ const listItems = [100, 30, 14, 4];
 
 const missing = "(missing)";
 /** Stand-ins for required fields. None may look like content, or a class could be shown it as the teacher's own. */
-const blankAct = {
+export const blankAct = {
   title: missing,
   minutes: 5,
   task: { do: "none" },

@@ -81,6 +81,27 @@ test("a file keeps its comments, and text with a syntax error survives Save and 
   await expect(file).toHaveValue(text);
 });
 
+test("a file with a syntax error opens as text, and cannot be started until it is fixed", async ({
+  page,
+  server,
+}) => {
+  const broken = lessonYaml.replace("A crash", "Part 1: a crash");
+  await page.goto(`${server.origin}/lessons`, { waitUntil: "networkidle" });
+  await page
+    .getByLabel("Open a file")
+    .setInputFiles({ name: "a.yaml", mimeType: "text/yaml", buffer: Buffer.from(broken) });
+  const file = page.getByLabel("The lesson as a file");
+  await expect(file).toHaveValue(broken);
+  await expect(page.getByText(/^line \d+: /)).toBeVisible();
+  await file.fill(`${broken}# still broken`);
+  await page.reload();
+  await expect(file).toHaveValue(/# still broken$/);
+  await expect(button(page, "Start with my class")).toBeHidden();
+  await file.fill(lessonYaml);
+  await expect(button(page, "Start with my class")).toBeVisible();
+  await expect(file).toBeFocused();
+});
+
 test("/merge keeps code and place, and a link does not overwrite them", async ({ page, server }) => {
   await page.goto(`${server.origin}/merge`);
   await button(page, "Next exercise").click();

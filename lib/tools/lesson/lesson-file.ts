@@ -26,6 +26,8 @@ export function lessonIn(bytes: Uint8Array): Result<Mended, string> {
 
 export const readSource = (source: string) => lessonIn(new TextEncoder().encode(source));
 
+export const hasSyntaxError = (source: string) => !parseLessonYaml(source).ok;
+
 /** Writes an edit made outside the file view into the author's YAML, keeping its comments. */
 export function updateSource(source: string, before: Lesson, after: Lesson): string {
   const parsed = parseLessonYaml(source);
