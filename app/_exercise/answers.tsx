@@ -32,9 +32,13 @@ export function Answers({ exercise, code, onChange }: AnswersProps) {
           />
           <span className="text-words font-strong">{answer.name}</span>
           {answer.code === code ? (
-            <code className="font-mono text-caption whitespace-pre-wrap opacity-75">{bodyOf(code)}</code>
+            <code translate="no" className="font-mono text-caption whitespace-pre-wrap opacity-75">
+              {bodyOf(code)}
+            </code>
           ) : (
-            <code className="truncate font-mono text-caption opacity-75">{gistOf(answer.code)}</code>
+            <code translate="no" className="truncate font-mono text-caption opacity-75">
+              {gistOf(answer.code)}
+            </code>
           )}
         </label>
       ))}

@@ -12,9 +12,9 @@ import { useWide } from "../_kit/use-size";
 import { AccidentMarks } from "./accident-marks";
 import { ConsoleOutput } from "./console-output";
 import { ForkAndJoin, StoryRows } from "./fork-and-join";
-import type { Judged } from "./judge-worker";
 import { NarrowInput } from "./narrow-input";
 import { madeOf, type Shown, useJudging } from "./use-judging";
+import { Verdict } from "./verdict";
 
 const CodeEditor = later(async () => (await import("./code-editor")).CodeEditor);
 /** So many functions must have failed before the cure is offered, in exercises that no merge function solves. */
@@ -95,13 +95,17 @@ export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, 
   const whatIsWrong = isEnd ? shown.played.wrong : null;
   const goesOn = isSolved && onNext !== undefined;
   const offersCure = exercise.cure !== null && !isCured && isOver && tried.size >= triesBeforeCure;
+  const output = current?.output !== undefined && <ConsoleOutput lines={current.output} />;
   const editor = <CodeEditor code={code} onChange={change} onTry={tryIt} fault={current?.fault ?? null} />;
   return (
-    <main className="board mx-auto flex min-h-dvh max-w-[90rem] flex-col gap-5 px-6 py-6 lg:px-10">
+    <main className="board mx-auto flex min-h-page max-w-[90rem] flex-col gap-5 px-6 py-6 lg:gap-3 lg:px-10 lg:py-4">
       <header className="flex items-start gap-x-8 gap-y-1 max-lg:flex-col-reverse">
         <div className="min-w-0 flex-1">
           <h1 className="text-headline font-strong text-balance">{exercise.title}</h1>
-          <p className="mt-2 max-w-2xl text-words text-muted max-lg:hidden">{exercise.task}</p>
+          <p className="mt-2 max-w-5xl text-words text-muted">
+            <b className="font-strong text-text">{exercise.concept}.</b>{" "}
+            <span className="max-lg:hidden">{exercise.task}</span>
+          </p>
         </div>
         <div className="flex items-center gap-2 text-words text-muted max-lg:w-full">
           {corner}
@@ -109,10 +113,13 @@ export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, 
         </div>
       </header>
       {isWide ? (
-        <div className="grid min-h-[25rem] flex-1 grid-cols-[minmax(20rem,2fr)_3fr] gap-8">
-          <section className="relative" aria-label="Your function, to be typed">
-            {editor}
-          </section>
+        <div className="grid min-h-[20rem] flex-1 grid-cols-[minmax(20rem,2fr)_3fr] gap-8">
+          <div className="flex min-w-0 flex-col gap-2">
+            <section className="relative flex-1" aria-label="Code editor">
+              {editor}
+            </section>
+            {output}
+          </div>
           {current !== undefined && <ForkAndJoin merge={current} wrong={whatIsWrong} isOld={isPlaying} />}
           {current === undefined && <Lines of={shown.played} />}
         </div>
@@ -121,12 +128,12 @@ export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, 
           {current !== undefined && <StoryRows merge={current} wrong={whatIsWrong} />}
           {current === undefined && <Lines of={shown.played} />}
           <NarrowInput exercise={exercise} code={code} onChange={change} editor={editor} />
+          {output}
         </>
       )}
-      {current?.output !== undefined && <ConsoleOutput lines={current.output} />}
-      {merges.length > 1 && <MergeSteps count={merges.length} at={step} onGo={setMerge} />}
       <div className="flex flex-wrap items-start justify-between gap-x-8 gap-y-3">
         <Told played={shown.played} />
+        {merges.length > 1 && <MergeSteps count={merges.length} at={step} onGo={setMerge} />}
         {storage}
       </div>
       <footer className="mt-auto flex items-end gap-x-8 gap-y-3 max-lg:sticky max-lg:bottom-0 max-lg:flex-col max-lg:items-stretch max-lg:bg-canvas max-lg:py-3">
@@ -161,48 +168,6 @@ export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, 
 
 const mainButton =
   "min-w-40 text-lead max-lg:min-h-20 max-lg:rounded-[1.75rem] max-lg:text-[2.125rem] max-lg:font-strong";
-
-type VerdictProps = {
-  readonly exercise: Exercise;
-  readonly judged: ReadonlyMap<number, Judged>;
-  readonly isCured: boolean;
-  /** The story on show is one of these accidents. */
-  readonly isOpen: boolean;
-};
-
-/** In how many accidents the function fails; where it fails in none, the principle behind it. */
-function Verdict({ exercise, judged, isCured, isOpen }: VerdictProps) {
-  const all = [...judged.values()];
-  const wrong = all.filter(({ isWrong }) => isWrong).length;
-  if (all.length === 0)
-    return <span className="text-muted max-lg:hidden">{accidents} accidents are waiting for it.</span>;
-  if (all.length < accidents || wrong > 0)
-    return (
-      <>
-        <b className="font-strong">
-          {wrong} of {all.length}
-        </b>{" "}
-        accidents go wrong.{isOpen && " This is the smallest story."}
-      </>
-    );
-  const refused = all.filter(({ saidYes }) => !saidYes).length;
-  return (
-    <>
-      <b className="font-strong">{isCured ? "Nobody loses." : `${accidents} of ${accidents}.`}</b>{" "}
-      {isCured ? exercise.cure?.how : exercise.principle.text}
-      {isCured && refused > 0 && ` In ${refused} of ${accidents} accidents nobody heard a yes.`}
-      <Principle exercise={exercise} />
-    </>
-  );
-}
-
-function Principle({ exercise: { principle } }: { readonly exercise: Exercise }) {
-  return (
-    <span className="block text-muted">
-      {principle.called} <b className="font-strong">{principle.name}</b>.
-    </span>
-  );
-}
 
 /** A longer story, merge by merge. */
 function MergeSteps({

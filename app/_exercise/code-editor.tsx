@@ -92,6 +92,10 @@ export function CodeEditor({ code, onChange, onTry, fault }: CodeEditorProps) {
     view.dispatch(setDiagnostics(view.state, marks as Parameters<typeof setDiagnostics>[1]));
   }, [fault]);
   return (
-    <div ref={place} className="absolute inset-0 rounded-[1.25rem] bg-surface ring-1 ring-line ring-inset" />
+    <div
+      ref={place}
+      translate="no"
+      className="absolute inset-0 rounded-[1.25rem] bg-surface ring-1 ring-line ring-inset"
+    />
   );
 }

@@ -23,7 +23,7 @@ export function ForkAndJoin({ merge, wrong, isWall = false, isOld = false }: For
   return (
     <figure
       aria-label="One merge"
-      className="relative grid h-full min-h-[25rem] grid-cols-[26%_36%_1fr] gap-x-[2%]"
+      className={cx("relative grid h-full grid-cols-[26%_36%_1fr] gap-x-[2%]", isWall && "min-h-[25rem]")}
     >
       <svg
         viewBox="0 0 100 100"
@@ -52,7 +52,9 @@ export function ForkAndJoin({ merge, wrong, isWall = false, isOld = false }: For
         />
       ))}
       <section className={cx("relative self-center justify-self-end", isWall ? "pr-[20%]" : "pr-[18%]")}>
-        <h2 className={cx("mb-1", name)}>before</h2>
+        <h2 translate="no" className={cx("mb-1", name)}>
+          before
+        </h2>
         <Value value={before} isWall={isWall} />
       </section>
       <div className="relative px-4 py-4">
@@ -100,7 +102,9 @@ function Side({ name, value, before, did, isWall, isBelow = false }: SideProps) 
   return (
     <section>
       <div className={cx("absolute inset-x-4 flex items-start gap-3", isBelow ? "bottom-4" : "top-4")}>
-        <h2 className={cx("font-strong", isWall ? "text-wall-answer" : "font-mono text-says")}>{name}</h2>
+        <h2 translate="no" className={cx("font-strong", isWall ? "text-wall-answer" : "font-mono text-says")}>
+          {name}
+        </h2>
         <Value value={value} before={before} isWall={isWall} />
       </div>
       <p
@@ -123,15 +127,21 @@ export function StoryRows({ merge, wrong }: { readonly merge: Merge; readonly wr
   return (
     <figure aria-label="One merge">
       <dl className="grid grid-cols-[4.5rem_1fr] gap-y-2">
-        <dt className={term}>before</dt>
+        <dt translate="no" className={term}>
+          before
+        </dt>
         <dd>
           <Value value={before} />
         </dd>
-        <dt className={term}>a</dt>
+        <dt translate="no" className={term}>
+          a
+        </dt>
         <dd>
           <Value value={a} before={before} />
         </dd>
-        <dt className={term}>b</dt>
+        <dt translate="no" className={term}>
+          b
+        </dt>
         <dd>
           <Value value={b} before={before} />
         </dd>

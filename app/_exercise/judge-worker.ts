@@ -21,6 +21,8 @@ export type Judged = {
   readonly saidYes: boolean;
   /** The digest of what the cities show in the end. */
   readonly made: number;
+  /** Why the sandbox stopped the function. This ends the test, as every further partition would be as slow. */
+  readonly runaway: string | undefined;
 };
 export type Answer =
   | { readonly judged: readonly Judged[] }
@@ -43,8 +45,12 @@ function judge(about: People, cluster: ClusterPatch, seeds: readonly number[]): 
   let judged: Judged[] = [];
   let toldAt = Number.NEGATIVE_INFINITY;
   for (const seed of seeds) {
-    const { wrong, saidYes, end } = judgeStory(about, storyOf(seed), cluster);
-    judged.push({ seed, isWrong: wrong !== null, saidYes, made: hash32(canonicalJson(end)) });
+    const { wrong, saidYes, end, runaway } = judgeStory(about, storyOf(seed), cluster);
+    judged.push({ seed, isWrong: wrong !== null, saidYes, made: hash32(canonicalJson(end)), runaway });
+    if (runaway !== undefined) {
+      tell({ judged });
+      return;
+    }
     if (performance.now() - toldAt < tellEveryMs && seed !== seeds.at(-1)) continue;
     toldAt = performance.now();
     tell({ judged });

@@ -72,15 +72,17 @@ export function useJudging(exercise: string, first: Shown) {
       const known = new Map<number, Judged>();
       setJudged(known);
       setSeed(null);
+      const crowd = judges.current?.all ?? [];
       const onAnswer = (answer: Answer) => {
         if (!("judged" in answer)) return;
         const isFirst = ![...known.values()].some(({ isWrong }) => isWrong);
         for (const one of answer.judged) known.set(one.seed, one);
         setJudged(new Map(known));
-        const wrong = answer.judged.find(({ isWrong }) => isWrong);
-        if (isFirst && wrong !== undefined) open(wrong.seed, cluster);
+        const stopped = answer.judged.find(({ runaway }) => runaway !== undefined);
+        if (stopped !== undefined) for (const judge of crowd) judge.drop();
+        const wrong = stopped ?? answer.judged.find(({ isWrong }) => isFirst && isWrong);
+        if (wrong !== undefined) open(wrong.seed, cluster);
       };
-      const crowd = judges.current?.all ?? [];
       for (const [at, judge] of crowd.entries()) {
         const own = seeds.filter((one) => one % crowd.length === at);
         judge.ask({ ask: "accidents", exercise, cluster, seeds: own }, onAnswer, () =>

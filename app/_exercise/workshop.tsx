@@ -14,8 +14,10 @@ import { pageAt } from "../_kit/pages";
 import { trimLink } from "../_kit/trim-link";
 import { Bench } from "./bench";
 import { lastEditedExercise, type MergeDraft, openDraft } from "./drafts";
+import { ExerciseList, SolvedMark } from "./exercise-list";
 import { linkOf, solutionInLink } from "./link";
 import { SavedVersions } from "./saved-versions";
+import { useProgress } from "./use-progress";
 
 /** The page is a static file, the same for all exercises: its address says which one is wanted. */
 export function ExerciseEntry() {
@@ -49,6 +51,7 @@ export function ExerciseEntry() {
 /** The exercises in their order, one at a time. */
 function Workshop({ opened }: { readonly opened: MergeDraft }) {
   const [draft, setDraft] = useState(opened);
+  const progress = useProgress();
   // Code that could not be saved, or came from a link, must survive a visit to another exercise.
   const visited = useRef(new Map<string, MergeDraft>());
   // The code editor reads its text only when it mounts.
@@ -78,6 +81,7 @@ function Workshop({ opened }: { readonly opened: MergeDraft }) {
   }
   const corner = (
     <nav aria-label="Exercises" className="flex items-center gap-2 whitespace-nowrap">
+      {progress.isSolved(exercise.id) && <SolvedMark />}
       {at + 1} of {exercises.length}
       <Step label="Previous exercise" to={at - 1} onGo={goTo}>
         <ChevronLeft />
@@ -93,7 +97,13 @@ function Workshop({ opened }: { readonly opened: MergeDraft }) {
       exercise={exercise}
       code={draft.code}
       onCode={write}
-      storage={<SavedVersions exercise={exercise} draft={draft} onOpen={open} />}
+      onTried={({ wrong }) => wrong === 0 && progress.markSolved(exercise.id)}
+      storage={
+        <>
+          <SavedVersions exercise={exercise} draft={draft} onOpen={open} />
+          <ExerciseList at={at} progress={progress} onGo={goTo} />
+        </>
+      }
       corner={corner}
       aside={
         <CopyLink link={() => linkOf(draft)} of={draft.code} className={buttonClass("quiet", "large")} />

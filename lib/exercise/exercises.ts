@@ -5,6 +5,8 @@ import data from "./exercises.json" with { type: "json" };
 export type Exercise = {
   readonly id: string;
   readonly title: string;
+  /** The standard name of what the exercise teaches. */
+  readonly concept: string;
   readonly task: string;
   /** The function that stands in the editor at first. */
   readonly start: string;

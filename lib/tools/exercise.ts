@@ -3,6 +3,7 @@ import { type Deed, key, type People } from "../exercise/people";
 import type { Json } from "../kernel/json";
 import { versionOf } from "../merge/rules/app-rule";
 import type { Fault } from "../merge/rules/merge-function";
+import { isRunaway } from "../merge/rules/runaway";
 import { callsOf, type MergeCall } from "../merge/rules/versions";
 import type { ClusterPatch } from "../protocol/cluster";
 import { type OpId, opIdOf, type SessionId, type SiteId } from "../protocol/ids";
@@ -26,10 +27,12 @@ export type Ending = {
   readonly saidYes: boolean;
   /** What the cities show. */
   readonly end: Json;
+  /** Why the sandbox stopped the function, if it did. */
+  readonly runaway?: string | undefined;
 };
 
 /** The same, and how it came to that. */
-export type Played = Ending & {
+export type Played = Omit<Ending, "runaway"> & {
   /** What happened, a sentence each. */
   readonly lines: readonly string[];
   /** Every call of the function behind what the cities show in the end, the last one last. */
@@ -77,8 +80,13 @@ const judged: Machines = {
 
 /** How a story ends. */
 export function judgeStory(people: People, story: Story, cluster: ClusterPatch): Ending {
-  const { wrong, saidYes, end } = play(people, story, cluster, cluster.merge === "app" ? judged : sound);
-  return { wrong, saidYes, end };
+  const { wrong, saidYes, end, fault } = play(
+    people,
+    story,
+    cluster,
+    cluster.merge === "app" ? judged : sound,
+  );
+  return { wrong, saidYes, end, ...(isRunaway(fault) && { runaway: fault }) };
 }
 
 /** Plays a story and tells it. */
@@ -138,7 +146,14 @@ function play(people: People, story: Story, cluster: ClusterPatch, machines: Mac
       : `The function made nothing of it: ${fault}.`;
   const saidYes = [...noted.values()].some(({ isSaved }) => isSaved);
   return {
-    ...{ wrong, saidYes, end, program, deeds, scenario, noted },
+    wrong,
+    saidYes,
+    end,
+    fault,
+    program,
+    deeds,
+    scenario,
+    noted,
     replicated: [...replicated.values()],
   };
 }

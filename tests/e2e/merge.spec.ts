@@ -19,7 +19,7 @@ test("a wrong merge shows its smallest story, a right one its principle, and the
   await expect(story).toContainText("but the cart has");
   await page.getByRole("button", { name: "Try it" }).click();
   const marks = page.getByRole("button", { name: /^Accident \d+ goes wrong/ });
-  await expect(page.getByText("This is the smallest story")).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText("Above is a minimal example")).toBeVisible({ timeout: 60_000 });
   // Until then marks come before those that are there.
   await expect(page.getByText(/^\d+ of 200$/)).toBeVisible({ timeout: 60_000 });
   await marks.nth(1).click();
@@ -35,6 +35,13 @@ test("a wrong merge shows its smallest story, a right one its principle, and the
   await expect(page.getByText("tombstone")).toBeVisible({ timeout: 100_000 });
   await page.getByRole("button", { name: "Next", exact: true }).click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Why is every message there twice?");
+
+  await page.reload();
+  await page.getByText("All exercises (1 solved)").click();
+  await expect(page.getByRole("button", { name: /OR-Set.*Solved/ })).toBeVisible();
+  await page.getByRole("button", { name: "Reset progress" }).click();
+  await page.getByRole("button", { name: "Reset", exact: true }).click();
+  await expect(page.getByText("All exercises (0 solved)")).toBeVisible();
 });
 
 test("a function that never ends costs a sentence, and the page goes on", async ({ page }) => {
@@ -44,7 +51,7 @@ test("a function that never ends costs a sentence, and the page goes on", async 
   await editor.click();
   const story = page.getByRole("figure", { name: "One merge" });
   for (const [body, why] of [
-    ["while (true) {}", "it never ends"],
+    ["while (true) {}", "infinite loop"],
     ["return a.b.c;", "cannot read property"],
     ["return 'x'.repeat(1e7);", "it needs too much memory"],
     ["const all = []; all.push(all); return all;", "contains itself"],
@@ -58,6 +65,7 @@ test("a function that never ends costs a sentence, and the page goes on", async 
   }
   await expect(story).not.toContainText("No value");
   await expect(page.getByRole("region", { name: "Console output" })).toContainText("seen [1]");
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(768);
 });
 
 test("on a phone the same exercise is a choice, and a link brings what somebody wrote", async ({ page }) => {
@@ -84,12 +92,12 @@ test("whoever has tried three merges that cannot hold is offered what does, and 
     await expect(cure).toBeHidden();
     await page.getByRole("radio").nth(n).check();
     await page.getByRole("button", { name: "Try it" }).click();
-    await expect(page.getByText(/\d+ of 200 accidents go wrong/)).toBeVisible({ timeout: 60_000 });
+    await expect(page.getByText(/\d+ of 200 tests fail/)).toBeVisible({ timeout: 60_000 });
   }
   const story = page.getByRole("figure", { name: "One merge" });
   await expect(story).toContainText("said “the seat is yours”, and");
   await cure.click();
-  await expect(page.getByText(/In \d+ of 200 accidents nobody heard a yes/)).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByText(/in \d+ of 200 tests no sale was confirmed/)).toBeVisible({ timeout: 60_000 });
   await expect(story).toBeHidden();
   await expect(page.getByText("asks, and hears no yes").first()).toBeVisible();
 });

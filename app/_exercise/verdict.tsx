@@ -1,0 +1,51 @@
+import type { Exercise } from "@/lib/exercise/exercises";
+import { accidents } from "@/lib/protocol/lab/lesson";
+import type { Judged } from "./judge-worker";
+
+type VerdictProps = {
+  readonly exercise: Exercise;
+  readonly judged: ReadonlyMap<number, Judged>;
+  readonly isCured: boolean;
+  /** The example on show is one of the failed tests. */
+  readonly isOpen: boolean;
+};
+
+/** How many tests the function fails or, if it passes them all, the principle behind it. */
+export function Verdict({ exercise: { cure, principle }, judged, isCured, isOpen }: VerdictProps) {
+  const all = [...judged.values()];
+  if (all.length === 0)
+    return (
+      <span className="text-muted max-lg:hidden">Test your function on {accidents} random partitions.</span>
+    );
+  const runaway = all.find((each) => each.runaway !== undefined)?.runaway;
+  if (runaway !== undefined)
+    return (
+      <>
+        <b className="font-strong">
+          Stopped after {all.length} of {accidents} tests.
+        </b>{" "}
+        Your function hit a limit: {runaway}.
+      </>
+    );
+  const wrong = all.filter(({ isWrong }) => isWrong).length;
+  if (all.length < accidents || wrong > 0)
+    return (
+      <>
+        <b className="font-strong">
+          {wrong} of {all.length}
+        </b>{" "}
+        tests fail.{isOpen && " Above is a minimal example."}
+      </>
+    );
+  const refused = all.filter(({ saidYes }) => !saidYes).length;
+  return (
+    <span className="block text-words">
+      <b className="font-strong">{isCured ? "Nothing is oversold." : `All ${accidents} tests pass.`}</b>{" "}
+      {isCured ? cure?.how : principle.text}
+      {isCured && refused > 0 && ` The cost: in ${refused} of ${accidents} tests no sale was confirmed.`}
+      <span className="block text-muted">
+        {principle.called} <b className="font-strong">{principle.name}</b>.
+      </span>
+    </span>
+  );
+}
