@@ -5,7 +5,7 @@ import { useWide } from "./use-size";
 
 /** What a titled part of a page is given, however it looks. */
 type TitledProps = {
-  readonly title: string;
+  readonly title: ReactNode;
   /** Stands at the right of the title. */
   readonly aside?: ReactNode;
   readonly children: ReactNode;
@@ -66,12 +66,15 @@ export function Section({
 }
 
 /** A section that is needed now and then: a laptop shows it, a phone keeps its title and opens it at a tap. */
-export function FoldedSection(props: TitledProps) {
+export function FoldedSection({ onUnfold, ...props }: TitledProps & { readonly onUnfold?: () => void }) {
   const isWide = useWide();
   if (isWide) return <Section {...props} />;
   const { title, aside, children } = props;
   return (
-    <details className="min-w-0 border-b border-line">
+    <details
+      onToggle={(event) => event.currentTarget.open && onUnfold?.()}
+      className="min-w-0 border-b border-line"
+    >
       <summary className="cursor-pointer py-3.5 text-words">
         <h2 className="inline font-strong tracking-[-0.02em]">{title}</h2>
       </summary>

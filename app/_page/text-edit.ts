@@ -25,9 +25,18 @@ export function editBetween(before: string, after: string): TextEdit | null {
 export const applyEdit = (text: string, { at, remove, insert }: TextEdit): string =>
   spliced(text, at, remove, insert);
 
-/** Where a caret stands after somebody else's edit. */
-export function moveCaret(caret: number, edit: TextEdit): number {
-  if (caret <= edit.at) return caret;
-  if (caret >= edit.at + edit.remove) return caret + edit.insert.length - edit.remove;
-  return edit.at + edit.insert.length;
+/** Repeats edits to `source`, given in ascending order, at the corresponding places of a copy that may have diverged. */
+export function mirrorEdits(source: string, edits: readonly TextEdit[], copy: string): string {
+  const difference = editBetween(source, copy);
+  return edits.reduceRight((text, { at, remove, insert }) => {
+    const from = mapOffset(at, difference);
+    const length = Math.min(remove, mapOffset(at + remove, difference) - from);
+    return applyEdit(text, { at: from, remove: length, insert });
+  }, copy);
+}
+
+function mapOffset(offset: number, edit: TextEdit | null): number {
+  if (edit === null) return offset;
+  if (offset >= edit.at + edit.remove) return offset + edit.insert.length - edit.remove;
+  return Math.min(offset, edit.at + edit.insert.length);
 }

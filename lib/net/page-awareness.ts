@@ -5,55 +5,37 @@ import type { SiteId } from "../protocol/ids";
 /** What a tab says of itself to the others on the page, in y-protocols' awareness. */
 export type AwarenessState = Readonly<Record<string, unknown>>;
 
-/** One other site's place on the page, in characters of the text as it is here. */
-export type PageCursor = {
-  readonly site: SiteId;
-  readonly city: string;
-  readonly at: number;
-  readonly head: number;
-};
-
 const cityChars = 40;
 
-/** Puts the own cursor where the text says; positions stick to the letters around them. */
-export function placeCursor(awareness: Awareness, text: Y.Text, at: number, head: number): void {
-  const place = (index: number) =>
-    Y.relativePositionToJSON(
-      Y.createRelativePositionFromTypeIndex(text, Math.max(0, Math.min(index, text.length))),
-    );
-  awareness.setLocalStateField("cursor", { anchor: place(at), head: place(head) });
+/** The `user` field from which y-codemirror.next draws a cursor. It tells cursors apart by their colour. */
+export function cursorStyleOf(city: string) {
+  const hue = [...city].reduce((hash, letter) => (hash * 31 + letter.charCodeAt(0)) % 36_000, 0) / 100;
+  return {
+    name: city.slice(0, cityChars),
+    color: `oklch(0.5 0.12 ${hue})`,
+    colorLight: `oklch(0.6 0.12 ${hue} / 0.25)`,
+  };
 }
 
-/** Everybody else's cursors, of those that have placed one, ordered by site. */
-export function cursorsOf(awareness: Awareness, text: Y.Text): PageCursor[] {
-  const cursors: PageCursor[] = [];
-  for (const [id, state] of awareness.getStates()) {
-    const cursor = id === awareness.clientID ? null : cursorOf(state, text);
-    if (cursor !== null) cursors.push(cursor);
-  }
-  return cursors.sort((a, b) => (a.site < b.site ? -1 : 1));
-}
-
-function cursorOf(state: AwarenessState, text: Y.Text): PageCursor | null {
-  const { site, city, cursor } = state;
-  if (typeof site !== "string" || typeof city !== "string") return null;
-  if (typeof cursor !== "object" || cursor === null) return null;
-  const { anchor, head } = cursor as Readonly<Record<string, unknown>>;
-  const [from, to] = [indexOf(anchor, text), indexOf(head, text)];
-  if (from === null || to === null) return null;
-  return { site: site as SiteId, city: city.slice(0, cityChars), at: from, head: to };
-}
-
-function indexOf(position: unknown, text: Y.Text): number | null {
-  if (text.doc === null) return null;
+/** y-codemirror.next trusts its peers: it copies their colours into a style attribute and throws on a bad position. */
+export function isDrawable({ city, user, cursor }: AwarenessState, doc: Y.Doc): boolean {
+  if (cursor === undefined || cursor === null) return true;
+  if (typeof city !== "string" || JSON.stringify(user) !== JSON.stringify(cursorStyleOf(city))) return false;
+  const { anchor, head } = cursor as Readonly<Record<"anchor" | "head", Y.RelativePosition>>;
   try {
-    const relative = Y.createRelativePositionFromJSON(position);
-    const absolute = Y.createAbsolutePositionFromRelativePosition(relative, text.doc);
-    return absolute?.type === text ? absolute.index : null;
+    for (const position of [anchor, head]) Y.createAbsolutePositionFromRelativePosition(position, doc);
+    return true;
   } catch {
-    // Somebody else's bytes: not a position.
-    return null;
+    return false;
   }
+}
+
+/** The other cities that have a cursor on the page, in alphabetical order. */
+export function editorsOf(awareness: Awareness): string[] {
+  return [...awareness.getStates()]
+    .filter(([id, { cursor }]) => id !== awareness.clientID && cursor != null)
+    .map(([, { user }]) => String(user.name))
+    .sort();
 }
 
 /** The own presence alone, as an awareness update. */

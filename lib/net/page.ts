@@ -1,22 +1,26 @@
+import type { Awareness } from "y-protocols/awareness";
 import { WebrtcConn, WebrtcProvider } from "y-webrtc";
 import * as Y from "yjs";
 import { must } from "../kernel/assert";
-import { wholeSpan } from "../kernel/characters";
 import type { SiteId } from "../protocol/ids";
 import {
   type AwarenessState,
-  cursorsOf,
+  cursorStyleOf,
   dropPresence,
+  editorsOf,
+  isDrawable,
   ownPresence,
-  type PageCursor,
-  placeCursor,
   renewPresence,
 } from "./page-awareness";
 import { createFacade, type FacadeChannel, facadeAnswer } from "./page-facade";
 import { awarenessMessage, type PageMessage, parsePageMessage, syncStep1 } from "./page-wire";
 
-/** Letters the page holds at most; a larger edit is refused. */
-const pageChars = 4 * 1024 * 1024;
+/** What an editor binds to. The undo history lives here so that it survives closing the editor. */
+export type PageDocument = {
+  readonly text: Y.Text;
+  readonly awareness: Awareness;
+  readonly undoManager: Y.UndoManager;
+};
 
 /** Length of the name that an end gives to one opening of it. */
 const openingChars = 32;
@@ -30,11 +34,9 @@ export type SharedPage = {
   /** Everything that this page knows, for one that is opened in its place. */
   readonly state: () => Uint8Array;
   readonly merge: (state: Uint8Array) => void;
-  /** Everybody else's cursors. */
-  readonly cursors: () => readonly PageCursor[];
-  /** One change at `at`: takes `remove` letters out, puts `insert` in. False when the page would grow too long. */
-  readonly edit: (edit: { readonly at: number; readonly remove: number; readonly insert: string }) => boolean;
-  readonly moveCursor: (at: number, head: number) => void;
+  readonly document: PageDocument;
+  /** The other cities that have a cursor on the page. */
+  readonly editors: () => readonly string[];
   /** A link came up (again): both sides compare what they have, as y-webrtc does on connecting. */
   readonly onLinkUp: (peer: SiteId) => void;
   /**
@@ -92,7 +94,7 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
   await provider.key;
   const room = must(provider.room, "y-webrtc opens its room once it has its key");
   const { awareness } = room;
-  awareness.setLocalState({ site, city: options.city });
+  awareness.setLocalState({ site, city: options.city, user: cursorStyleOf(options.city) });
   text.observe(tell);
   awareness.on("change", tell);
 
@@ -166,7 +168,7 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
     const open = conns.get(peer);
     const message = parsePageMessage(bytes);
     if (open === undefined) count("page-closed");
-    else if (message === null) count("page-malformed");
+    else if (message === null || hasBadCursor(message, doc)) count("page-malformed");
     else if (isForged(peer, message)) count("page-forged");
     else open.channel.deliver(bytes);
   }
@@ -175,19 +177,9 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
     text: () => text.toString(),
     state: () => Y.encodeStateAsUpdate(doc),
     merge: (state) => Y.applyUpdate(doc, state),
-    cursors: () => cursorsOf(awareness, text),
-    edit({ at, remove, insert }) {
-      // Concurrent edits may have shifted the text, so that this place now lies within a character.
-      const { from, to } = wholeSpan(text.toString(), Math.max(0, at), Math.max(0, remove));
-      const gone = to - from;
-      if (text.length - gone + insert.length > pageChars) return false;
-      doc.transact(() => {
-        if (gone > 0) text.delete(from, gone);
-        if (insert !== "") text.insert(from, insert);
-      });
-      return true;
-    },
-    moveCursor: (at, head) => placeCursor(awareness, text, at, head),
+    // The editor adds its own origin. By default, undo would also remove the text that `merge` restored.
+    document: { text, awareness, undoManager: new Y.UndoManager(text, { trackedOrigins: new Set() }) },
+    editors: () => editorsOf(awareness),
     onLinkUp(peer) {
       openings += 1;
       sendFrame(peer, frameTypes.open, new TextEncoder().encode(`${name}.${openings}`));
@@ -216,6 +208,13 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
       doc.destroy();
     },
   };
+}
+
+function hasBadCursor(message: PageMessage, doc: Y.Doc): boolean {
+  return (
+    message.kind === "awareness" &&
+    message.clients.some(({ state }) => state !== null && !isDrawable(state, doc))
+  );
 }
 
 /** Names one opened page: other labs in this browser may hold a site of the same name and incarnation. */

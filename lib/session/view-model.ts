@@ -1,6 +1,7 @@
 import type { EngineSnapshot } from "../engine/types";
 import type { TaskDeed } from "../lesson/deeds";
 import type { LinkInfo } from "../net/link";
+import type { PageDocument } from "../net/page";
 import type { PodId, SiteId } from "../protocol/ids";
 import type { Command } from "../protocol/lab/command";
 import type { ActQuestion, ActStep, ActTask, Tried } from "../protocol/lab/lesson";
@@ -125,12 +126,8 @@ export type SharedPageView = {
   readonly text: string;
   /** The same page kept as one LWW value in the pod (key `page`). */
   readonly lwwText: string;
-  readonly cursors: readonly {
-    readonly site: SiteId;
-    readonly city: string;
-    readonly at: number;
-    readonly head: number;
-  }[];
+  /** The other cities that have a cursor on the page. */
+  readonly editors: readonly string[];
 };
 
 /** What a student's page can do. Every promise resolves; failures are outcomes, not exceptions. */
@@ -157,14 +154,10 @@ export type Seat = {
   readonly dismissDiscarded: () => void;
   /** Loads the merged page, for this seat and for its whole pod; `page.ready` once it is there. */
   readonly openPage: () => void;
-  readonly editPage: (edit: {
-    readonly at: number;
-    readonly remove: number;
-    readonly insert: string;
-  }) => void;
+  /** Null until the page has loaded, and while it cannot be edited. A reset or restart replaces it. */
+  readonly pageDocument: () => PageDocument | null;
   /** Keeps the LWW copy of the page as a whole value. */
   readonly writeLwwPage: (text: string) => void;
-  readonly moveCursor: (at: number, head: number) => void;
   readonly close: () => void;
 };
 

@@ -44,7 +44,7 @@ async function downloadsOf(server: LabServer, browser: Browser, preset: string) 
   if (status !== "ok") throw new Error(`the write came to ${status}`);
   const untilWritten = await soFar();
   await page.getByRole("button", { name: "Details" }).click();
-  await page.getByRole("textbox", { name: "Merged (Yjs over y-webrtc)" }).waitFor();
+  await page.getByRole("textbox", { name: "Merged by a CRDT (Yjs over y-webrtc)", exact: true }).waitFor();
   await page.waitForLoadState("networkidle");
   const all = await soFar();
   await page.close();
@@ -59,7 +59,7 @@ const stages = {
   first: "the HTML and the files it names",
   untilRunning: "and what is fetched until its site runs",
   untilWritten: "and the parts of its cluster's engine: it has acknowledged a write",
-  all: "and Details, with the shared page's y-webrtc",
+  all: "and Details, with the shared page's editor and y-webrtc",
 } as const;
 
 /** The files that a seat needs, gzipped one by one; the baseline is the limit. */

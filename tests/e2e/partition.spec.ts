@@ -1,5 +1,6 @@
 import { expect } from "@playwright/test";
 import { command, createLab } from "./lab-server";
+import { expectText, lwwEditor, mergedEditor, textOf } from "./shared-page";
 import { test } from "./story";
 import { meshed, openClass, openDetails, openSeparateClass, run, siteOf, state, until } from "./tabs";
 
@@ -49,12 +50,9 @@ test("the shared page diverges during a partition and Yjs merges both halves aft
   const [a, b, c, d] = tabs;
   if (a === undefined || b === undefined || c === undefined || d === undefined) throw new Error("four tabs");
   await openDetails(...tabs);
-  const page = (tab: typeof a) => tab.page.getByRole("textbox", { name: "Merged (Yjs over y-webrtc)" });
-  const lww = (tab: typeof a) =>
-    tab.page.getByRole("textbox", { name: "The same page as one value, last write wins" });
   for (const tab of tabs) await tab.page.getByRole("checkbox", { name: "Type in both" }).uncheck();
-  await page(a).fill("hello ");
-  for (const tab of tabs) await expect(page(tab)).toHaveValue("hello ");
+  await mergedEditor(a).fill("hello ");
+  for (const tab of tabs) await expectText(mergedEditor(tab), "hello ");
   await command(server, lab, {
     do: "partition",
     groups: [
@@ -62,34 +60,34 @@ test("the shared page diverges during a partition and Yjs merges both halves aft
       [c.site, d.site],
     ],
   });
-  await page(a).press("End");
-  await page(a).pressSequentially("left");
-  await page(d).press("End");
-  await page(d).pressSequentially("right");
+  await mergedEditor(a).press("End");
+  await mergedEditor(a).pressSequentially("left");
+  await mergedEditor(d).press("End");
+  await mergedEditor(d).pressSequentially("right");
   // A page is saved after a short silence, which takes longer in a tab that nobody looks at.
-  await lww(a).fill("all left");
-  await expect(lww(b)).toHaveValue("all left");
-  await lww(d).fill("all right");
-  await expect(lww(c)).toHaveValue("all right");
-  await expect(page(b)).toHaveValue("hello left");
-  await expect(page(c)).toHaveValue("hello right");
+  await lwwEditor(a).fill("all left");
+  await expectText(lwwEditor(b), "all left");
+  await lwwEditor(d).fill("all right");
+  await expectText(lwwEditor(c), "all right");
+  await expectText(mergedEditor(b), "hello left");
+  await expectText(mergedEditor(c), "hello right");
   await command(server, lab, { do: "heal" });
-  await expect(page(a)).toHaveValue(/^hello (leftright|rightleft)$/);
-  const text = await page(a).inputValue();
-  for (const tab of tabs) await expect(page(tab)).toHaveValue(text);
-  for (const tab of tabs) await expect(lww(tab)).toHaveValue("all right");
+  await expect.poll(() => textOf(mergedEditor(a))).toMatch(/^hello (leftright|rightleft)$/);
+  const text = await textOf(mergedEditor(a));
+  for (const tab of tabs) await expectText(mergedEditor(tab), text);
+  for (const tab of tabs) await expectText(lwwEditor(tab), "all right");
 
   // More than a page holds is refused whole, on either side, and said.
-  for (const box of [page(a), lww(a)]) {
-    const before = await box.inputValue();
+  for (const box of [mergedEditor(a), lwwEditor(a)]) {
+    const before = await textOf(box);
     await box.fill("x".repeat(60_000));
-    await expect(a.page.getByText("A page holds 16,384 letters.")).toBeVisible();
-    await expect(box).toHaveValue(before);
+    await expect(a.page.getByText("limited to 16,384 characters")).toBeVisible();
+    await expectText(box, before);
     await box.fill("short");
-    await expect(a.page.getByText("A page holds 16,384 letters.")).toBeHidden();
+    await expect(a.page.getByText("limited to 16,384 characters")).toBeHidden();
   }
-  for (const tab of tabs) await expect(page(tab)).toHaveValue("short");
-  await expect(lww(d)).toHaveValue("short");
+  for (const tab of tabs) await expectText(mergedEditor(tab), "short");
+  await expectText(lwwEditor(d), "short");
 });
 
 test("a refresh in the middle of a partition keeps the cut, the seat and the data", async ({

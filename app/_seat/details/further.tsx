@@ -39,7 +39,13 @@ export function Further({
           <OperationResult line={view.ops[0]} nameOf={nameOf} />
           <p className="mt-3 text-label text-muted">
             The same from a program:{" "}
-            <a className="underline underline-offset-4" href="/docs/scripting" target="_blank" rel="noopener">
+            <a
+              className="underline underline-offset-4"
+              translate="no"
+              href="/docs/scripting"
+              target="_blank"
+              rel="noopener"
+            >
               window.faultline
             </a>
           </p>
@@ -58,7 +64,7 @@ export function Further({
       </div>
       {view.state === "running" && (
         <div className="wide:col-span-2">
-          <SharedPage seat={seat} page={view.page} />
+          <SharedPage seat={seat} page={view.page} isFrozen={view.lab.frozen} />
         </div>
       )}
       {view.podPicture !== null && <ClusterLine pod={view.podPicture} />}

@@ -129,9 +129,8 @@ export function createSeatAtWork(
     },
     dismissDiscarded: () => here.site?.process()?.running()?.runtime.dismissDiscarded(),
     openPage: () => face.editable()?.open(),
-    editPage: (edit) => face.editable()?.edit(edit),
+    pageDocument: () => face.editable()?.document() ?? null,
     writeLwwPage: (text) => face.editable()?.writeLww(text),
-    moveCursor: (at, head) => face.editable()?.moveCursor(at, head),
     visibility: (hidden) => {
       here.site?.process()?.running()?.runtime.visibility(hidden);
       if (!hidden) void connection.syncClock();

@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import type { SharedPage } from "../../net/page";
+import type { PageDocument, SharedPage } from "../../net/page";
 import { type SiteId, siteIdSchema } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
 import type { KeptPages } from "../disk/page-keep";
@@ -18,9 +18,8 @@ export type PageHost = {
   /** Compares with every peer once more: what was said meanwhile was not heard. */
   readonly resync: () => void;
   readonly view: () => SharedPageView;
-  readonly edit: (edit: { readonly at: number; readonly remove: number; readonly insert: string }) => void;
+  readonly document: () => PageDocument | null;
   readonly writeLww: (text: string) => void;
-  readonly moveCursor: (at: number, head: number) => void;
   /** What the pages hold, for those of this tab's next page. */
   readonly state: () => KeptPages;
   readonly restore: (pages: KeptPages) => void;
@@ -147,11 +146,10 @@ export function createPageHost(options: PageHostOptions): PageHost {
       ready: page !== null,
       text: page?.text() ?? "",
       lwwText: lww.text(),
-      cursors: page?.cursors() ?? [],
+      editors: page?.editors() ?? [],
     }),
-    edit: (edit) => void page?.edit(edit),
+    document: () => page?.document ?? null,
     writeLww: lww.write,
-    moveCursor: (at, head) => page?.moveCursor(at, head),
     state: () => ({
       generation,
       merged: page === null ? restored : textOf(page.state()),

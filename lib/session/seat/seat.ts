@@ -143,9 +143,8 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
     rejoin: async () => (await atWork()?.rejoin()) ?? null,
     dismissDiscarded: () => atWork()?.dismissDiscarded(),
     openPage: () => atWork()?.openPage(),
-    editPage: (edit) => atWork()?.editPage(edit),
+    pageDocument: () => atWork()?.pageDocument() ?? null,
     writeLwwPage: (text) => atWork()?.writeLwwPage(text),
-    moveCursor: (at, head) => atWork()?.moveCursor(at, head),
     close: () => {
       closed = true;
       forgetPage();
@@ -180,7 +179,8 @@ function watchPage({ onHide, onReturn, onVisibility }: PageEvents): () => void {
 /** The seat that this page's address names: `#seat=…`. It is an id, never a secret. */
 function readSeatFragment(): string | null {
   const named = new URLSearchParams(window.location.hash.slice(1)).get("seat");
-  const seatId = seatIdSchema.safeParse(named);
+  // Chat and mail programs append punctuation from the surrounding sentence.
+  const seatId = seatIdSchema.safeParse(named?.match(/^[a-z0-9]+/)?.[0]);
   return seatId.success ? seatId.data : null;
 }
 

@@ -22,7 +22,7 @@ type SeatViewParts = {
   readonly clock: SiteSeat["clock"];
 };
 
-const noPage: SharedPageView = { ready: false, text: "", lwwText: "", cursors: [] };
+const noPage: SharedPageView = { ready: false, text: "", lwwText: "", editors: [] };
 
 /** What a seat's page is drawn from, put together from its parts; null while its first site starts. */
 export function seatViewOf(parts: SeatViewParts): RunningSeat | null {

@@ -82,7 +82,7 @@ test("over peer connections, forty rounds of cutting or pulling, writing and hea
     const what = random.unit() < 0.3 ? "pulled" : "cut";
     setFaults(2 * round + 1, what, (a, b) => broken[a + b - 1] ?? false);
     for (const { page } of tabs) {
-      page.edit({ at: random.below(page.text().length + 1), remove: 0, insert: "abc" });
+      page.document.text.insert(random.below(page.text().length + 1), "abc");
       letters += 3;
       if (random.unit() < 0.5) await new Promise((resolve) => setTimeout(resolve, random.below(10)));
     }
@@ -95,9 +95,9 @@ test("over peer connections, forty rounds of cutting or pulling, writing and hea
 test("a paste of 1 MB crosses a link that is pulled and plugged in the middle of it", async () => {
   await openTabs(["Lima", "Pune"]);
   const paste = "0123456789abcdef".repeat(65_536);
-  tabs[0]?.page.edit({ at: 0, remove: 0, insert: paste });
+  tabs[0]?.page.document.text.insert(0, paste);
   setFaults(1, "pulled", () => true);
-  tabs[1]?.page.edit({ at: 0, remove: 0, insert: "!" });
+  tabs[1]?.page.document.text.insert(0, "!");
   setFaults(2, "pulled", () => false);
   await until("it has arrived", () => agree(paste.length + 1));
 });

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { applyEdit, editBetween, moveCaret } from "@/app/_page/text-edit";
+import { applyEdit, editBetween, mirrorEdits } from "@/app/_page/text-edit";
 
 const emoji = ["🙂", "🙃", "👍", "👍🏽", "👩‍💻", "👩", "🇮🇳", "🇫🇷", "1️⃣"] as const;
 const text = fc.string({ unit: fc.constantFrom("a", "b", "\n", "é", ...emoji), maxLength: 30 });
@@ -33,16 +33,20 @@ test("an edit never splits an emoji, neither what it takes nor what it puts", ()
   );
 });
 
-test("a caret outside of an edit stays at the same place of the text", () => {
-  fc.assert(
-    fc.property(text, text, text, text, (head, removed, inserted, tail) => {
-      const edit = { at: head.length, remove: removed.length, insert: inserted };
-      const after = applyEdit(head + removed + tail, edit);
-      for (let caret = 0; caret <= head.length; caret += 1) expect(moveCaret(caret, edit)).toBe(caret);
-      for (let fromEnd = 0; fromEnd < tail.length; fromEnd += 1) {
-        const caret = head.length + removed.length + tail.length - fromEnd;
-        expect(after.length - moveCaret(caret, edit)).toBe(fromEnd);
-      }
-    }),
-  );
+test.each([
+  ["my own one two", "my own one 猫"],
+  ["one two", "one 猫"],
+  ["Hi! my own one two", "Hi! my own one 猫"],
+  ["my own one two three", "my own one 猫 three"],
+  ["", "猫"],
+])("an edit is mirrored at the corresponding place in %j", (copy, expected) => {
+  expect(mirrorEdits("my own one two", [{ at: 11, remove: 3, insert: "猫" }], copy)).toBe(expected);
+});
+
+test("several edits are mirrored at their original offsets", () => {
+  const edits = [
+    { at: 0, remove: 1, insert: "" },
+    { at: 2, remove: 0, insert: "a" },
+  ];
+  expect(mirrorEdits("abc", edits, "> abc")).toBe("> bac");
 });

@@ -23,25 +23,22 @@ function pupil(pupils: readonly Pupil[], index: number): Pupil {
 
 const texts = (pupils: readonly Pupil[]) => pupils.map(({ page }) => page.text());
 const areEqual = (pupils: readonly Pupil[]) => new Set(texts(pupils)).size === 1;
-const append = ({ page }: Pupil, insert: string) => page.edit({ at: page.text().length, remove: 0, insert });
+const append = ({ page }: Pupil, insert: string) => page.document.text.insert(page.text().length, insert);
+
+/** Publishes a cursor as y-codemirror.next does. */
+function placeCursor({ page }: Pupil, index: number): void {
+  const position = Y.createRelativePositionFromTypeIndex(page.document.text, index);
+  page.document.awareness.setLocalStateField("cursor", { anchor: position, head: position });
+}
 
 test("what one site writes all others read, and both of two concurrent edits survive", async () => {
   const pupils = await pageClass("Mumbai", "Pune", "Lima");
   append(pupil(pupils, 0), "hello");
   await until("all read it", () => texts(pupils).every((text) => text === "hello"));
-  pupil(pupils, 1).page.edit({ at: 0, remove: 0, insert: "A" });
-  pupil(pupils, 2).page.edit({ at: 0, remove: 0, insert: "B" });
+  pupil(pupils, 1).page.document.text.insert(0, "A");
+  pupil(pupils, 2).page.document.text.insert(0, "B");
   await until("they agree", () => areEqual(pupils) && pupil(pupils, 0).page.text().length === 7);
   expect(pupil(pupils, 0).page.text()).toMatch(/^(AB|BA)hello$/);
-});
-
-test("an edit that meets a character which somebody else put there goes beside it, or takes it whole", async () => {
-  const pupils = await pageClass("Mumbai", "Pune");
-  append(pupil(pupils, 0), "👩‍💻🚧");
-  await until("both read it", () => areEqual(pupils) && texts(pupils)[1] !== "");
-  pupil(pupils, 1).page.edit({ at: 1, remove: 0, insert: "x" });
-  pupil(pupils, 1).page.edit({ at: 7, remove: 1, insert: "!" });
-  await until("both read that", () => texts(pupils).every((text) => text === "👩‍💻x!"));
 });
 
 test("a partition of 3|2 holds, both sides write on, and the heal keeps every word of both", async () => {
@@ -99,7 +96,7 @@ test("forty random rounds of cutting, writing and healing: the pages agree after
     open?.cutOnly(pairs.filter(() => random.unit() < 0.5));
     for (let i = 0; i < 4; i += 1) {
       const { page } = pupil(pupils, random.below(4));
-      page.edit({ at: random.below(page.text().length + 1), remove: 0, insert: `${round}` });
+      page.document.text.insert(random.below(page.text().length + 1), `${round}`);
       letters += `${round}`.length;
       if (random.unit() < 0.5) await new Promise((resolve) => setTimeout(resolve, random.below(4)));
     }
@@ -136,25 +133,23 @@ test("the last edit of a site that died reaches those it could not tell itself",
 test("a site that joins late gets the whole page, and a paste of 3 MB arrives", async () => {
   const pupils = await pageClass("Mumbai", "Pune");
   const paste = "0123456789abcdef".repeat(196_608);
-  expect(append(pupil(pupils, 0), paste)).toBe(true);
+  append(pupil(pupils, 0), paste);
   await until("Pune has it", () => texts(pupils)[1]?.length === paste.length);
   append(pupil(pupils, 1), "+");
   await until("edits still flow", () => texts(pupils)[0]?.length === paste.length + 1);
   const late = await must(open, "the class").join("Lima");
   await until("Lima has it", () => late.page.text().length === paste.length + 1);
-  expect(append(late, "x".repeat(2 * 1024 * 1024))).toBe(false);
+  expect(late.page.text().endsWith("+")).toBe(true);
 });
 
-test("cursors carry the city, stick to their letters, and go when their site is cut off or gone", async () => {
+test("cursors carry the city, and go when their site is cut off or gone", async () => {
   const pupils = await pageClass("Mumbai", "Pune", "Lima");
   append(pupil(pupils, 0), "abcdef");
   await until("all read it", () => texts(pupils).every((text) => text === "abcdef"));
-  pupil(pupils, 0).page.moveCursor(3, 5);
-  const seenBy = (index: number) => pupil(pupils, index).page.cursors();
+  placeCursor(pupil(pupils, 0), 3);
+  const seenBy = (index: number) => pupil(pupils, index).page.editors();
   await until("both see it", () => seenBy(1).length === 1 && seenBy(2).length === 1);
-  expect(seenBy(1)[0]).toEqual({ site: "mumbai", city: "Mumbai", at: 3, head: 5 });
-  pupil(pupils, 1).page.edit({ at: 0, remove: 0, insert: ">>" });
-  await until("it moved with its letters", () => seenBy(2)[0]?.at === 5 && seenBy(2)[0]?.head === 7);
+  expect(seenBy(1)).toEqual(["Mumbai"]);
   open?.cutOnly([[0, 1]]);
   expect(seenBy(1)).toEqual([]);
   expect(seenBy(2)).toHaveLength(1);
@@ -162,6 +157,20 @@ test("cursors carry the city, stick to their letters, and go when their site is 
   await until("it is back", () => seenBy(1).length === 1);
   open?.leave(0);
   expect([seenBy(1), seenBy(2)]).toEqual([[], []]);
+});
+
+test.each([
+  ["cursor", { anchor: 1, head: {} }],
+  ["user", { name: "Mumbai", color: "red; position: fixed" }],
+])("presence with an invalid %s never reaches the editor", async (field, value) => {
+  const pupils = await pageClass("Mumbai", "Pune");
+  const [sender, receiver] = [pupil(pupils, 0), pupil(pupils, 1)];
+  placeCursor(sender, 0);
+  await until("the cursor arrives", () => receiver.page.editors().length === 1);
+  const before = structuredClone(receiver.page.document.awareness.getStates());
+  sender.page.document.awareness.setLocalStateField(field, value);
+  await until("it is dropped", () => receiver.errors.includes("page-malformed"));
+  expect(receiver.page.document.awareness.getStates()).toEqual(before);
 });
 
 test("every page has a BroadcastChannel to itself, even beside a page of the same site and incarnation", async () => {

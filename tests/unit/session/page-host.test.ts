@@ -13,7 +13,7 @@ test("what was typed into both shared pages is in the tab's next page, unless th
   const before = openHost(1);
   before.open();
   await expect.poll(() => before.view().ready).toBe(true);
-  before.edit({ at: 0, remove: 0, insert: "typed together" });
+  before.document()?.text.insert(0, "typed together");
   before.writeLww("typed alone");
   const kept = JSON.parse(JSON.stringify(before.state()));
   before.close();
@@ -22,6 +22,7 @@ test("what was typed into both shared pages is in the tab's next page, unless th
   after.restore(kept);
   await expect.poll(() => after.view().text).toBe("typed together");
   expect(after.view().lwwText).toBe("typed alone");
+  expect(after.document()?.undoManager.canUndo()).toBe(false);
   after.close();
 
   const anew = openHost(3);

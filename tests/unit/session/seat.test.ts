@@ -70,7 +70,7 @@ test("a whole class loads its tabs anew in the same second: every saved write, t
   await first.evaluate(() => window.seat.openPage());
   for (const page of pages) await expect.poll(async () => (await viewOf(page)).page.ready).toBe(true);
   await second.evaluate(() => {
-    window.seat.editPage({ at: 0, remove: 0, insert: "typed together" });
+    window.seat.pageDocument()?.text.insert(0, "typed together");
     window.seat.writeLwwPage("typed alone");
   });
   const texts = async (page: Page) => {
@@ -139,7 +139,7 @@ test("both shared pages are edited during a partition: y-webrtc keeps both texts
   const { lab, first, second, third } = await openThree("postgres-async");
   const pages = [first, second, third];
   const type = (page: Page, at: number, insert: string) =>
-    page.evaluate((edit) => window.seat.editPage(edit), { at, remove: 0, insert });
+    page.evaluate((edit) => window.seat.pageDocument()?.text.insert(edit.at, edit.insert), { at, insert });
   const texts = () => Promise.all(pages.map(async (page) => (await viewOf(page)).page.text));
   expect((await viewOf(first)).page.ready).toBe(false);
   // One seat opens the page, and the others load it because it speaks to them.
@@ -147,11 +147,6 @@ test("both shared pages are edited during a partition: y-webrtc keeps both texts
   for (const page of pages) await expect.poll(async () => (await viewOf(page)).page.ready).toBe(true);
   await type(first, 0, "one ");
   await expect.poll(texts).toEqual(["one ", "one ", "one "]);
-  await second.evaluate(() => window.seat.moveCursor(1, 3));
-  const city = (await viewOf(second)).city;
-  await expect
-    .poll(async () => (await viewOf(first)).page.cursors)
-    .toEqual([expect.objectContaining({ city, at: 1, head: 3 })]);
 
   const sites = await Promise.all(pages.map(async (page) => (await viewOf(page)).site));
   await rig.command(lab, { do: "partition", groups: [[sites[0]], [sites[1], sites[2]]] });
