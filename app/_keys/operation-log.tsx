@@ -1,4 +1,5 @@
 import { Check, CircleQuestionMark, LoaderCircle, X } from "lucide-react";
+import type { ReactNode } from "react";
 import type { Outcome } from "@/lib/protocol/operation";
 import type { OpLine } from "@/lib/session/view-model";
 import { operationText, shortValue } from "../_kit/format";
@@ -22,7 +23,9 @@ export function OperationLog({ ops, nameOf }: { readonly ops: readonly OpLine[];
             <li key={line.id} className="flex gap-2 border-t border-line py-1.5 first:border-t-0">
               <OutcomeMark outcome={line.outcome} />
               <div className="min-w-0 flex-1">
-                <p className="font-mono text-caption break-words">{operationText(line.op)}</p>
+                <p translate="no" className="font-mono text-caption break-words">
+                  {operationText(line.op)}
+                </p>
                 <p className="text-caption text-muted wrap-anywhere">{consequence(line, nameOf)}</p>
               </div>
             </li>
@@ -42,15 +45,18 @@ function Tally({ ops }: { readonly ops: readonly OpLine[] }) {
   );
 }
 
-/** The result in words; also what the narrator says. */
-function consequence(line: OpLine, nameOf: NameOf): string {
+function consequence(line: OpLine, nameOf: NameOf): ReactNode {
   const took = line.tookMs === null ? "" : ` · ${Math.round(line.tookMs)} ms`;
   const { outcome } = line;
   if (outcome === null) return "under way";
   if (outcome.status !== "ok") return `${outcome.why}${took}`;
   const showsValue = line.op.f === "get" || line.op.f === "increment";
-  const value = showsValue ? `${shortValue(outcome.value)} · ` : "";
-  return `${value}by ${nameOf(outcome.servedBy)}, epoch ${outcome.epoch}${took}`;
+  return (
+    <>
+      {showsValue && <span translate="no">{shortValue(outcome.value)} · </span>}
+      {`served by ${nameOf(outcome.servedBy)}, epoch ${outcome.epoch}${took}`}
+    </>
+  );
 }
 
 /** The newest operation's outcome, next to the form that made it. */
@@ -66,7 +72,9 @@ export function OperationResult({
     <p className="mt-3 flex items-baseline gap-2 text-note">
       <OutcomeMark outcome={line.outcome} />
       <span className="min-w-0 wrap-anywhere">
-        <span className="font-mono text-caption">{operationText(line.op)}</span>
+        <span translate="no" className="font-mono text-caption">
+          {operationText(line.op)}
+        </span>
         <span className="text-muted"> {consequence(line, nameOf)}</span>
       </span>
     </p>

@@ -92,7 +92,9 @@ function DecidedLast({
             key={receipt.op}
             className="grid gap-x-4 border-t border-line py-1.5 wrap-anywhere first:border-t-0 sm:grid-cols-[7rem_minmax(0,1fr)]"
           >
-            <span className="font-mono text-caption font-medium sm:pt-0.5">{receipt.key}</span>
+            <span translate="no" className="font-mono text-caption font-medium sm:pt-0.5">
+              {receipt.key}
+            </span>
             <span className="min-w-0">
               <span className="font-medium">
                 {receipt.outcome === "overwritten" && receipt.unseen && (
@@ -150,7 +152,7 @@ function ByRule({
       <ul className="mt-1 space-y-1 text-caption">
         {keys.slice(0, openShown).map(([name, { value, beside }]) => (
           <li key={name} className="wrap-anywhere">
-            <span className="font-mono">
+            <span translate="no" className="font-mono">
               {name} = {shortValue(value, 120)}
             </span>
             <span className="text-muted">

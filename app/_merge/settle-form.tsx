@@ -50,7 +50,9 @@ export function SettleForm({
   return (
     <section aria-label={`Settle ${name}`} className="border-t border-line py-3 first:border-t-0 first:pt-0">
       <h3 className="text-note font-semibold">
-        <span className="font-mono">{name}</span>{" "}
+        <span translate="no" className="font-mono">
+          {name}
+        </span>{" "}
         {isTree
           ? `shows one value, and keeps ${hidden} other ${hidden === 1 ? "branch" : "branches"}`
           : `holds ${values.length} values side by side`}
@@ -61,7 +63,7 @@ export function SettleForm({
             key={writers?.[i] ?? `${i}`}
             className="flex flex-wrap items-center gap-x-3 gap-y-1 rounded-md bg-sunken py-1.5 pr-1.5 pl-3"
           >
-            <span className="min-w-0 grow basis-52 font-mono text-note wrap-anywhere">
+            <span translate="no" className="min-w-0 grow basis-52 font-mono text-note wrap-anywhere">
               {shortValue(value, 200)}
             </span>
             {writers !== null && (

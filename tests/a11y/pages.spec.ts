@@ -67,7 +67,7 @@ test("seat, console and screen at work have no faults", async ({ context }) => {
   await run(first, "increment", "likes", 1);
   expect(await faultsOf(first.page)).toEqual([]);
   await openDetails(first);
-  await expect(first.page.getByRole("heading", { name: "“likes” under every rule" })).toBeVisible();
+  await expect(first.page.getByRole("heading", { name: "“likes” under each merge rule" })).toBeVisible();
   expect(await faultsOf(first.page)).toEqual([]);
 
   const console = await context.newPage();

@@ -54,7 +54,10 @@ export function InItsWords({ view: { ops, podPicture } }: { readonly view: Runni
   if (error === undefined) return null;
   return (
     <p className="mt-2 text-label text-pretty text-muted wide:text-words">
-      To your last write {voice.speaker} says: <span className="font-medium text-text">{error}</span>
+      To your last write {voice.speaker} says:{" "}
+      <span translate="no" className="font-medium text-text">
+        {error}
+      </span>
     </p>
   );
 }

@@ -244,7 +244,9 @@ function Discarded({
       <ul className="mb-3 max-h-64 overflow-y-auto">
         {writes.map((write) => (
           <li key={write.opId} className="border-t border-line py-1.5">
-            <p className="font-mono text-caption break-words">{operationText(write.op)}</p>
+            <p translate="no" className="font-mono text-caption break-words">
+              {operationText(write.op)}
+            </p>
             <p className="text-caption text-muted">
               {inWords(write.opId, nameOf)}, position {write.position.epoch}:{write.position.lsn},{" "}
               {write.acknowledged ? "acknowledged" : "not known to have been acknowledged"}.{" "}

@@ -30,7 +30,7 @@ export function KeysTable({
         <tbody>
           {shown.map(([key, state]) => (
             <tr key={key} className="border-t border-line align-baseline first:border-t-0">
-              <th scope="row" className="w-2/7 py-1 pr-2 font-normal break-words">
+              <th scope="row" translate="no" className="w-2/7 py-1 pr-2 font-normal break-words">
                 {key}
               </th>
               <td className="py-1 pr-2 font-semibold break-words">
@@ -70,11 +70,11 @@ function byPeopleFirst(
 /** Values that stand side by side are drawn so, one below the other. */
 function Value({ state, nameOf }: { readonly state: KeyState; readonly nameOf: NameOf }) {
   const siblings = siblingsOf(state);
-  if (siblings === null) return valueWords(state.value, nameOf);
+  if (siblings === null) return <span translate="no">{valueWords(state.value, nameOf)}</span>;
   return (
     <>
       <span className="font-normal text-muted">{siblings.length} side by side</span>
-      <ul>
+      <ul translate="no">
         {siblings.map((value, i) => (
           <li key={state.beside?.[i] ?? i} className="border-l-2 border-outline pl-2">
             {valueWords(value, nameOf)}

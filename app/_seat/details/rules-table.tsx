@@ -48,7 +48,11 @@ export function RulesTable({
   return (
     <div ref={box}>
       <Section
-        title={`“${key}” under every rule`}
+        title={
+          <>
+            <span translate="no">“{key}”</span> under each merge rule
+          </>
+        }
         aside={
           keys.length > 1 && (
             <select
@@ -58,7 +62,7 @@ export function RulesTable({
               className="max-w-40 rounded-md bg-canvas py-0.5 text-right"
             >
               {keys.slice(0, 500).map((name) => (
-                <option key={name} value={name}>
+                <option translate="no" key={name} value={name}>
                   {differing.includes(name) ? `${name} (they differ)` : name}
                 </option>
               ))}
@@ -147,6 +151,7 @@ function RuleRow({
             </span>
           )}
           <b
+            translate="no"
             className={cx(
               "text-right font-[650] tracking-[-0.02em]",
               // What is no count has the room of the bars.
