@@ -5,7 +5,7 @@ import { type Tone, toneClasses } from "./standing";
 
 /**
  * One page of a student: what is so above, what to do below, where the thumb is. It fills the window
- * exactly; the button gives way first, so that nothing needed lies below the first screen. On a laptop the
+ * exactly; the button gives way first, and the page scrolls only if its text still does not fit. On a laptop the
  * two parts stand side by side.
  */
 export function Frame({
@@ -17,6 +17,7 @@ export function Frame({
   children,
   footer,
   beside,
+  grows = false,
 }: {
   readonly tone?: Tone;
   /** Drawn over the whole width, above the header. */
@@ -30,13 +31,16 @@ export function Frame({
   readonly footer?: ReactNode;
   /** What belongs to the task and needs room: below it on a phone, beside it on a laptop. */
   readonly beside?: ReactNode;
+  /** For a page of text, where nothing can shrink: it is as tall as its content. */
+  readonly grows?: boolean;
 }) {
   return (
-    <main className={cx("relative isolate bg-canvas text-text", toneClasses[tone])}>
+    <main ref={scrollToTop} className={cx("relative isolate bg-canvas text-text", toneClasses[tone])}>
       <div aria-hidden="true" className="fixed inset-0 -z-10 bg-canvas transition-colors duration-180" />
       <div
         className={cx(
-          "board flex h-dvh flex-col px-6 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))]",
+          "board flex flex-col px-6 pt-5",
+          grows ? "min-h-dvh" : "h-dvh",
           beside === undefined
             ? "wide:grid wide:grid-cols-[minmax(0,1fr)_min(27rem,42vw)] wide:grid-rows-[auto_1fr_auto] wide:gap-x-16 wide:px-10 wide:pt-7"
             : "wide:w-100 wide:px-8 wide:pt-6",
@@ -46,14 +50,19 @@ export function Frame({
         <header className="flex shrink-0 items-center gap-2.5 text-words font-medium wide:col-span-2">
           {header}
         </header>
-        <div aria-live="polite" className="flex shrink-0 flex-col wide:min-h-0">
+        <div aria-live="polite" className="flex shrink-0 flex-col">
           {top}
         </div>
-        <div className="contents wide:flex wide:min-h-0 wide:flex-1 wide:flex-col">
+        <div
+          className={cx(
+            "contents wide:flex wide:flex-1 wide:flex-col",
+            beside === undefined && "wide:min-h-0",
+          )}
+        >
           {middle ?? <div className="min-h-3 flex-1" />}
           {children}
         </div>
-        <footer className="flex shrink-0 items-center justify-between pt-5 text-words font-medium wide:col-span-2">
+        <footer className="flex shrink-0 items-center justify-between pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))] text-words font-medium wide:col-span-2">
           {footer}
         </footer>
       </div>
@@ -62,16 +71,24 @@ export function Frame({
   );
 }
 
+/** The previous scene may have been scrolled. Does nothing while the frame is hidden behind Details. */
+function scrollToTop(frame: HTMLElement | null): void {
+  frame?.scrollIntoView();
+}
+
 /** The largest words of the page. Long ones are set smaller, and all shrink with a small phone. */
 export function Headline({
   children,
   size = "auto",
   className,
   isOwn = false,
+  code,
 }: {
   readonly children: string;
   /** The teacher's words, in the lesson's language. */
   readonly isOwn?: boolean;
+  /** A lab code that follows the text, and that browsers must not translate. */
+  readonly code?: string;
   /** `column`: beside a page that needs the room. */
   readonly size?: "auto" | "huge" | "column" | "lines";
   readonly className?: string;
@@ -82,11 +99,12 @@ export function Headline({
       {...(isOwn ? own : {})}
       className={cx(
         "font-[650] text-balance",
-        sizes[size === "auto" ? sizeOf(children) : size],
-        className ?? "mt-[min(3.25rem,5dvh)]",
+        sizes[size === "auto" ? sizeOf(children) : size === "column" ? columnSizeOf(children) : size],
+        className ?? (children.length > longChars ? "mt-[2dvh]" : "mt-[min(3.25rem,5dvh)]"),
       )}
     >
       {children}
+      {code !== undefined && <span translate="no"> {code}</span>}
     </h1>
   );
 }
@@ -101,9 +119,19 @@ const sizes = {
   normal: "text-[min(3rem,12.3vw,6.4dvh)] leading-[1.02] tracking-[-0.04em] wide:text-[min(5rem,6vw,13dvh)]",
   small:
     "text-[min(2.125rem,8.7vw,4.6dvh)] leading-[1.08] tracking-[-0.035em] wide:text-[min(3.25rem,4vw,9dvh)]",
+  long: "text-[clamp(1.125rem,min(6.4vw,3dvh),1.75rem)] leading-[1.18] tracking-[-0.02em] wide:text-[clamp(1.125rem,min(2.8vw,5dvh),2.5rem)]",
+  longInColumn: "text-[clamp(1.125rem,min(6.4vw,3dvh),1.75rem)] leading-[1.18] tracking-[-0.02em]",
 } as const;
 
-function sizeOf(text: string): "large" | "normal" | "small" {
+/** A longer headline is set like a paragraph. */
+export const longChars = 90;
+
+function columnSizeOf(text: string): keyof typeof sizes {
+  return text.length > longChars / 2 ? "longInColumn" : "column";
+}
+
+function sizeOf(text: string): keyof typeof sizes {
+  if (text.length > longChars) return "long";
   const longest = Math.max(...text.split(/\s+/).map((word) => word.length));
   if (isTall(text)) return text.length <= 30 ? "normal" : "small";
   if (text.length <= 22 && longest <= 9) return "large";

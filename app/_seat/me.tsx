@@ -18,7 +18,7 @@ export function Me({
   return (
     <>
       {mark !== null && <SiteIcon state={mark} className="size-8.5 shrink-0" />}
-      <b className="min-w-0 truncate text-lead font-[650] tracking-[-0.02em]">{city}</b>
+      <b className="min-w-0 text-lead font-[650] tracking-[-0.02em]">{city}</b>
       {note !== undefined && <span className="ml-auto shrink-0 font-normal text-muted">{note}</span>}
     </>
   );

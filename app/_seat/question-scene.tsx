@@ -17,7 +17,7 @@ export function QuestionTop({
   return (
     <>
       <Headline isOwn>{question.ask}</Headline>
-      <Say>
+      <Say className="short:mt-2 short:text-base short:leading-tight">
         {leader !== null && `${leader}. `}
         {question.soon}
       </Say>
@@ -46,7 +46,7 @@ export function Answers({
 }) {
   const [chosen, setChosen] = useState(answer);
   const [isHeard, setHeard] = useState(true);
-  const own = useOwnWords();
+  const isLong = question.answers.some((text) => text.length > 40);
   useEffect(() => setChosen(answer), [answer]);
 
   async function choose(index: number): Promise<void> {
@@ -57,51 +57,78 @@ export function Answers({
   }
 
   return (
-    <>
+    <div className="flex shrink-0 grow-1000 flex-col justify-end gap-3 short:gap-2">
       <p role="status" className="min-h-12 shrink-0 text-xl leading-tight font-[550]">
         {isHeard
           ? chosen === null
-            ? "What do you say?"
-            : `You say ${letters[chosen]}.`
-          : "Nobody heard that."}
+            ? `Choose one of ${question.answers.length} answers.`
+            : `You predict ${letters[chosen]}.`
+          : "Your answer was not received."}
         <small className="block text-base font-normal text-muted">
           {isAway
-            ? "No connection to the lab. This page reconnects by itself."
+            ? "No connection to the lab. Reconnecting…"
             : isHeard
-              ? "You can change it until it breaks."
+              ? "You can change it until we start."
               : "Try again."}
         </small>
       </p>
-      <div className="mt-4 flex min-h-0 shrink flex-col gap-3 short:mt-2 short:gap-2">
-        {question.answers.map((text, index) => (
-          <button
-            key={text}
-            type="button"
-            // Without it Firefox joins the two: "AYes".
-            aria-label={`${letters[index]}: ${text}`}
-            aria-pressed={chosen === index}
-            onClick={() => void choose(index)}
-            {...own}
-            className={cx(
-              "flex min-h-16 short:min-h-13 w-full shrink basis-28 items-center gap-4.5 rounded-[1.75rem] border-2 px-5.5 py-1.5 text-start",
-              "text-[min(1.5625rem,6.4vw)] leading-tight font-semibold tracking-[-0.02em]",
-              // Two lines of a long answer stay within its button.
-              "short:py-0.5 short:text-[min(1.3125rem,5.4vw)] short:leading-[1.1]",
-              chosen === index ? "border-text bg-text text-canvas" : "border-outline bg-surface",
-            )}
-          >
-            <b
-              className={cx(
-                "grid size-13 shrink-0 place-items-center rounded-[0.875rem] border-[2.5px] text-deed font-[650] short:size-10",
-                chosen === index ? "border-canvas bg-canvas text-text" : "border-text",
-              )}
-            >
-              {letters[index]}
-            </b>
-            {text}
-          </button>
-        ))}
-      </div>
-    </>
+      {question.answers.map((text, index) => (
+        <AnswerButton
+          key={letters[index]}
+          letter={letters[index] ?? ""}
+          text={text}
+          isLong={isLong}
+          isChosen={chosen === index}
+          onClick={() => void choose(index)}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** Grows into spare room, and is never shorter than its text. */
+function AnswerButton({
+  letter,
+  text,
+  isLong,
+  isChosen,
+  onClick,
+}: {
+  readonly letter: string;
+  readonly text: string;
+  /** Applies to all answers of a question, so that size favours none of them. */
+  readonly isLong: boolean;
+  readonly isChosen: boolean;
+  readonly onClick: () => void;
+}) {
+  const own = useOwnWords();
+  return (
+    <button
+      type="button"
+      // Without it Firefox joins the two: "AYes".
+      aria-label={`${letter}: ${text}`}
+      aria-pressed={isChosen}
+      onClick={onClick}
+      {...own}
+      className={cx(
+        "flex w-full shrink-0 items-center border-2 text-start",
+        isLong
+          ? "gap-3 rounded-[1.25rem] px-3 py-2.5 text-lg leading-[1.2] font-medium short:py-1.5 short:text-base wide:text-xl"
+          : "max-h-28 min-h-min grow gap-4.5 rounded-[1.75rem] px-5.5 py-1 text-[min(1.5625rem,6.4vw)] leading-tight font-semibold tracking-[-0.02em] short:text-[min(1.3125rem,5.4vw)] short:leading-[1.1]",
+        isChosen ? "border-text bg-text text-canvas" : "border-outline bg-surface",
+      )}
+    >
+      <b
+        translate="no"
+        className={cx(
+          "grid shrink-0 place-items-center border-[2.5px] font-[650]",
+          isLong ? "size-9 rounded-[0.625rem] text-xl" : "size-13 rounded-[0.875rem] text-deed short:size-10",
+          isChosen ? "border-canvas bg-canvas text-text" : "border-text",
+        )}
+      >
+        {letter}
+      </b>
+      <span className="min-w-0">{text}</span>
+    </button>
   );
 }

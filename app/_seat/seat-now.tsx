@@ -88,6 +88,7 @@ export function SeatNow({
       const leads = leader === view.site ? "You lead" : leader && `${nameOf(leader)} leads`;
       return (
         <Frame
+          grows
           tone={leader === view.site ? "leads" : "plain"}
           header={<Me city={view.city} mark={leader === view.site ? null : markOf(view)} />}
           top={<QuestionTop question={question} leader={leads} />}

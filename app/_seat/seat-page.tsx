@@ -77,7 +77,7 @@ function Joining({ code, trouble = null }: { readonly code: string; readonly tro
       header={<Wordmark className="text-words" />}
       top={
         <>
-          <Headline>{`Joining ${code}`}</Headline>
+          <Headline code={code}>Joining</Headline>
           <Say>{trouble?.message ?? "You are about to become a city. This takes a few seconds."}</Say>
         </>
       }

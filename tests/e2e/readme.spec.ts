@@ -61,7 +61,7 @@ test("the README's first lesson goes as the README says", { tag: "@long" }, asyn
     await page.bringToFront();
     await pressNext(page, "PageDown");
     await expect(page.getByRole("region", { name: "Now" }).getByRole("heading")).toContainText(title);
-    for (const tab of tabs) await expect(tab.getByText("What do you say?")).toBeVisible();
+    for (const tab of tabs) await expect(tab.getByText(/Choose one of \d answers/)).toBeVisible();
     await pressed(page, 3);
   }
   const shows = (text: RegExp) => () => screen.getByRole("heading", { name: text }).isVisible();

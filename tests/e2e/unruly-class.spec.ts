@@ -114,7 +114,7 @@ for (const [lesson, acts] of Object.entries(lessons))
       await Promise.all([command(server, lab, { do: "act", id: act }), ...predictions]);
       if (students.length === 3) await join();
       for (const { phone } of students.slice(0, predictions.length))
-        await expect(phone.page().getByText("You say A.")).toBeVisible();
+        await expect(phone.page().getByText("You predict A.")).toBeVisible();
       for (const student of students)
         await until(tabOf(student), "in the act", (seat) => seat.act?.id === act);
       await command(server, lab, { do: "next" });

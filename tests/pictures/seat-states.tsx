@@ -22,6 +22,7 @@ import {
   vote,
   waitingSeat,
 } from "./seat-fixtures";
+import { seatLimitStates } from "./seat-limit-states";
 import type { PageState } from "./state";
 
 const both = ["phone", "laptop"] as const;
@@ -136,6 +137,7 @@ const write = { do: "write", ask: "What else do we pack?", key: "page", by: "sit
 
 /** Everything that a student's page can be about. */
 export const seatStates: readonly PageState[] = [
+  ...seatLimitStates,
   now("lobby", waitingSeat("nairobi", lab([]))),
   now(
     "task",

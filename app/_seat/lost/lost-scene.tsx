@@ -134,7 +134,7 @@ function Receipt({
     <div
       // biome-ignore lint/a11y/noNoninteractiveTabindex: a small phone scrolls it, and then the keyboard must.
       tabIndex={0}
-      className="-mx-6 min-h-0 flex-1 overflow-y-auto px-6 pb-7"
+      className="-mx-6 min-h-32 flex-1 overflow-y-auto px-6 pb-7"
     >
       <section
         aria-label="Why it was lost"

@@ -111,16 +111,19 @@ export function PageSheet({
   lines,
   nameOf,
   onPhone = false,
+  keepsHeight,
 }: {
   readonly lines: readonly Line[];
   /** A laptop has both versions of the page beside it. */
   readonly onPhone?: boolean;
+  /** Under a long prompt the page scrolls, or there would never be room for the lines. */
+  readonly keepsHeight: boolean;
 } & Pick<Writers, "nameOf">) {
   if (lines.length === 0) return null;
   const lost = lines.filter(({ isLost }) => isLost).length;
   const here = lines.filter(({ isAwaited }) => isAwaited !== true).length;
   return (
-    <div className="min-h-3 flex-1 [container-type:size]">
+    <div className={cx("flex-1 [container-type:size]", keepsHeight ? "min-h-32 wide:min-h-3" : "min-h-3")}>
       <section
         aria-label="The shared page"
         // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling list must be reachable by keyboard.

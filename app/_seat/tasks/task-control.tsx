@@ -167,7 +167,7 @@ function BookTask({
   readonly onDo: (deed: TaskDeed) => void;
 }) {
   return (
-    <ul className="mt-5.5 grid min-h-0 shrink basis-85 auto-rows-fr grid-cols-3 gap-3 wide:flex-none wide:h-75">
+    <ul className="mt-5.5 grid shrink basis-85 auto-rows-fr grid-cols-3 gap-3 wide:flex-none wide:h-75">
       {places.map((place) => {
         const owner = bookedBy(view, `${taskKey}-${place}`);
         const isMine = owner === view.site;
@@ -211,7 +211,7 @@ function CartTask({
   const inside = new Set(itemsOf(value));
   const offered = new Set([...goods, ...(find === null ? [] : [find]), ...inside]);
   return (
-    <ul className="mt-5.5 grid min-h-0 shrink basis-85 auto-rows-fr grid-cols-2 gap-3 wide:flex-none wide:h-90">
+    <ul className="mt-5.5 grid shrink basis-85 auto-rows-fr grid-cols-2 gap-3 wide:flex-none wide:h-90">
       {[...offered].slice(0, 8).map((item) => (
         <li key={item} className="min-h-12">
           <button

@@ -7,6 +7,7 @@ import type { SeatSide } from "@/lib/protocol/lab/seat-picture";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { countWord } from "../../_screen/words";
 import { type NameOf, valueWords } from "../../_site/names";
+import { longChars } from "../frame";
 import { bookedBy } from "./booked";
 import { createArrivalOrder, linesOf, linesOfOthers, linesUnderBoth, withMineLast } from "./lines";
 import { PageSheet, PageSheets } from "./page-sheets";
@@ -77,7 +78,12 @@ export function taskParts(
         say: lines.length === 0 ? "The page is empty." : null,
         middle:
           lines.length === 0 ? undefined : (
-            <PageSheet lines={lines} nameOf={nameOf} onPhone={both !== null} />
+            <PageSheet
+              lines={lines}
+              nameOf={nameOf}
+              onPhone={both !== null}
+              keepsHeight={task.ask.length > longChars}
+            />
           ),
         beside: both === null ? undefined : <PageSheets lines={shown} nameOf={nameOf} sides={sides} />,
       };
@@ -92,8 +98,13 @@ function HeldHere({ view, nameOf }: { readonly view: RunningSeat; readonly nameO
     <div className="flex min-h-0 flex-1 flex-col flex-wrap content-start justify-center gap-5 overflow-hidden py-4">
       {held.map(([key, { value }]) => (
         <p key={key} className="w-full">
-          <span className="block truncate text-aside text-muted">{`Your city’s ${key}`}</span>
-          <b className="block text-[min(2.5rem,10vw)] leading-[1.1] font-[650] tracking-[-0.03em] break-words">
+          <span className="block truncate text-aside text-muted">
+            Your city’s <span translate="no">{key}</span>
+          </span>
+          <b
+            translate="no"
+            className="block text-[min(2.5rem,10vw)] leading-[1.1] font-[650] tracking-[-0.03em] break-words"
+          >
             {valueWords(value, nameOf, 60)}
           </b>
         </p>

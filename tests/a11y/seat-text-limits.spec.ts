@@ -1,0 +1,68 @@
+import { expect, test } from "@playwright/test";
+import { serveGallery } from "../pictures/page";
+import type { PageState } from "../pictures/state";
+import { touching } from "../pictures/touching";
+
+const phone = { width: 390, height: 664 };
+const viewports = [phone, { width: 320, height: 568 }, { width: 1366, height: 650 }];
+
+/** Runs in the page. Finds text that is tiny, clipped or outside its button, and blocks that cover each other. */
+function unreadable(): string[] {
+  const blocks = [
+    ...document.querySelectorAll(
+      "h1, header b, [aria-live] p, [role=status], input, button:not([aria-haspopup])",
+    ),
+  ];
+  return blocks.flatMap((block, i) => {
+    const { fontSize, overflowY } = getComputedStyle(block);
+    const box = block.getBoundingClientRect();
+    const isBounded = block.tagName === "BUTTON" || overflowY !== "visible";
+    const overlaps = blocks.slice(i + 1).some((other) => {
+      const { left, right, top, bottom } = other.getBoundingClientRect();
+      return (
+        Math.min(right, box.right) - Math.max(left, box.left) > 1 &&
+        Math.min(bottom, box.bottom) - Math.max(top, box.top) > 1
+      );
+    });
+    return [
+      Number.parseFloat(fontSize) < 15 && "too small",
+      block.scrollWidth > block.clientWidth + 2 && "too wide",
+      isBounded && block.scrollHeight > block.clientHeight + 2 && "too tall",
+      overlaps && "overlapped",
+    ].flatMap((fault) => (fault ? [`${fault}: ${block.textContent.slice(0, 30)}`] : []));
+  });
+}
+
+let gallery: Awaited<ReturnType<typeof serveGallery>>;
+test.beforeAll(async () => {
+  gallery = await serveGallery();
+});
+test.afterAll(() => gallery.close());
+
+for (const viewport of viewports) {
+  test(`a teacher's longest texts are readable on a seat at ${viewport.width}×${viewport.height}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.goto(gallery.origin);
+    const states = await page.evaluate(() => Reflect.get(window, "states") as Pick<PageState, "name">[]);
+    const names = states.map(({ name }) => name).filter((name) => name.startsWith("long-seat-limit-"));
+    expect(names.length).toBeGreaterThan(30);
+    for (const name of names) {
+      await page.evaluate((state) => Reflect.get(window, "show")(state), name);
+      await expect(page.getByText("§").first(), name).toBeVisible();
+      await page.evaluate(() => document.fonts.ready);
+      expect
+        .soft([...(await page.evaluate(touching)), ...(await page.evaluate(unreadable))], name)
+        .toEqual([]);
+    }
+  });
+}
+
+test("an exam question with four full-sentence answers fits a phone without scrolling", async ({ page }) => {
+  await page.setViewportSize(phone);
+  await page.goto(`${gallery.origin}/?state=long-seat-exam-question`);
+  await expect(page.getByRole("button", { name: /^D: / })).toBeInViewport({ ratio: 1 });
+  expect(await page.evaluate(unreadable)).toEqual([]);
+});
