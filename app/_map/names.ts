@@ -42,6 +42,7 @@ const ways: readonly Point[] = [
 
 const narrow = /[ijltfrI.,' ]/u;
 const wide = /[mwMWO@%]/u;
+const fullWidth = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}]/u;
 
 /** The width of a text at letter height 1, a little more than the font needs. */
 export function textWidth(text: string): number {
@@ -49,6 +50,7 @@ export function textWidth(text: string): number {
   for (const letter of text) {
     if (narrow.test(letter)) width += 0.34;
     else if (wide.test(letter)) width += 0.9;
+    else if (fullWidth.test(letter)) width += 1.05;
     else width += /\p{Lu}/u.test(letter) ? 0.72 : 0.6;
   }
   return width;

@@ -22,9 +22,9 @@ export function ActsTable({ acts, cities }: Pick<ClassReport, "acts" | "cities">
         return (
           <li
             key={id}
-            className="grid gap-x-4 border-t border-line py-2.5 text-xl leading-tight tracking-[-0.01em] first:border-t-0 sheet:grid-cols-[1.5rem_13rem_minmax(0,1fr)_minmax(0,1.3fr)_14rem] sheet:items-baseline"
+            className="grid grid-cols-1 gap-x-4 border-t border-line py-2.5 text-xl leading-tight tracking-[-0.01em] first:border-t-0 sheet:grid-cols-[1.5rem_13rem_minmax(0,1fr)_minmax(0,1.3fr)_14rem] sheet:items-baseline"
           >
-            <span className="hidden text-muted sheet:block">{i + 1}</span>
+            <span className="hidden whitespace-nowrap text-muted sheet:block">{i + 1}</span>
             <span>
               <OwnWords>{title}</OwnWords>
             </span>
@@ -136,7 +136,7 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
                 <span className="hidden w-9.5 font-normal text-muted sheet:inline-block">{nth + 1}</span>
                 {system}
                 {isShared && (
-                  <span className="ml-3 font-normal text-muted max-sm:ml-0 max-sm:block">
+                  <span className="ml-3 font-normal wrap-anywhere text-muted max-sm:ml-0 max-sm:block">
                     <OwnWords>{title}</OwnWords>
                   </span>
                 )}
@@ -179,7 +179,7 @@ export function Deaths({
 }) {
   const names = new Map(cities.map(({ site, city }) => [site, city]));
   return (
-    <div className="grid gap-x-10 gap-y-6 sheet:grid-cols-2">
+    <div className="grid grid-cols-1 gap-x-10 gap-y-6 sheet:grid-cols-2">
       {acts
         .map((act) => ({ ...act, result: classResultOf(act.result, act.does) }))
         .filter(({ result }) => result.lostWrites > 0)
@@ -227,10 +227,13 @@ export function Written({ written }: { readonly written: NonNullable<ClassReport
         {tried} {tried === 1 ? "city" : "cities"} tried, {solved} found one that holds in all {accidents}{" "}
         accidents.
       </p>
-      <ul className="mt-3 grid gap-4 sheet:grid-cols-2">
+      <ul className="mt-3 grid grid-cols-1 gap-4 sheet:grid-cols-2">
         {functions.slice(0, shownMost).map(({ code, cities, wrong, isChosen }) => (
           <li key={code} className="break-inside-avoid">
-            <pre className="overflow-hidden rounded-xl bg-sunken p-4 font-mono text-note whitespace-pre-wrap">
+            <pre
+              translate="no"
+              className="overflow-hidden rounded-xl bg-sunken p-4 font-mono text-note whitespace-pre-wrap"
+            >
               {code}
             </pre>
             <p className="mt-1.5 text-words">

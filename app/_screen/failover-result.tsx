@@ -1,14 +1,14 @@
 import { backgroundWords, classResultOf } from "@/lib/lesson/class-result";
 import type { ActPicture, ActResult } from "@/lib/protocol/lab/lesson";
 import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
-import { OwnWords, quotable, useOwnWords } from "../_kit/own-words";
-import { textWidth } from "../_map/names";
 import { type NameOf, namesOfClass } from "../_site/names";
 import { SiteIcon } from "../_site/site-mark";
 import { decidingOf, explanationOf } from "./explanation";
 import { FailoverTimes, failoversToShow } from "./failover-times";
 import { leaderOf } from "./live-map";
+import { commonMistake, Mistake, Predictions } from "./predictions";
 import { isAboutSaving, resultHeadline } from "./result-words";
+import { ShrinkToFit } from "./shrink-to-fit";
 import { ActFoot, fitted, InTurn, inTurn, Wall } from "./wall";
 import { foundLaterMs, unitOf, unitWithTraffic } from "./words";
 
@@ -40,27 +40,33 @@ export function FailoverResult({
   const spans = isAboutSaving(act.asks, result, isQuorum)
     ? []
     : spansOf(result, unitWithTraffic(lab), nameOf);
-  const mistake = mistakeOf(act, lab.lesson?.act?.question?.answers ?? []);
+  const answers = lab.lesson?.act?.question?.answers ?? [];
   return (
     <Wall isLong>
-      <main className="flex min-h-0 flex-1 flex-col justify-between gap-8 px-24 pt-12 pb-8 portrait:px-10">
-        {/* A sentence that needed a second line would push what the class expected off the wall. */}
-        <h1
-          style={{ fontSize: fitted(headline, mistake === null ? 9.25 : 8.5) }}
-          className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
-        >
-          <InTurn lines={headline} />
-        </h1>
-        {failovers.length > 0 ? (
-          <FailoverTimes failovers={failovers} nameOf={nameOf} />
-        ) : (
-          <Seconds spans={isStuck ? [{ ms: result.downMs, words: "without a majority" }] : spans} />
-        )}
-        <div className="in-turn flex gap-20 portrait:flex-col" style={inTurn(3)}>
-          {explanation ?? (result.lostBy.length > 0 && <Lost nameOf={nameOf} result={result} />)}
-          <Expected lab={lab} act={act} isWide={explanation === null && result.lostBy.length === 0} />
-        </div>
-        {mistake !== null && <Mistake {...mistake} />}
+      <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-8 portrait:px-10">
+        <ShrinkToFit className="flex flex-col justify-between gap-6">
+          {/* A sentence that needed a second line would push what the class expected off the wall. */}
+          <h1
+            style={{ fontSize: fitted(headline, commonMistake(act) === null ? 9.25 : 8.5) }}
+            className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
+          >
+            <InTurn lines={headline} />
+          </h1>
+          {failovers.length > 0 ? (
+            <FailoverTimes failovers={failovers} nameOf={nameOf} />
+          ) : (
+            <Seconds spans={isStuck ? [{ ms: result.downMs, words: "without a majority" }] : spans} />
+          )}
+          <div className="in-turn flex gap-20 portrait:flex-col" style={inTurn(3)}>
+            {explanation ?? (result.lostBy.length > 0 && <Lost nameOf={nameOf} result={result} />)}
+            <Predictions
+              answers={answers}
+              act={act}
+              isWide={explanation === null && result.lostBy.length === 0}
+            />
+          </div>
+          <Mistake act={act} answers={answers} />
+        </ShrinkToFit>
       </main>
       <ActFoot
         lab={lab}
@@ -135,104 +141,6 @@ function Lost({ nameOf, result }: { readonly nameOf: NameOf; readonly result: Ac
         ))}
       </ul>
       {rest > 1 && <p className="mt-1 pl-20.5">and {rest} other cities</p>}
-    </section>
-  );
-}
-
-/** The width of that line, in heights of its letters. */
-const oneLine = 47;
-
-type Wrong = { readonly answer: string; readonly why: string };
-
-/** The wrong answer that most of the class gave, and why it is wrong; null where nobody did, or nothing is said of it. */
-function mistakeOf({ expected, whyNot = [] }: ActPicture, answers: readonly string[]): Wrong | null {
-  const given = answers.flatMap((answer, i) => {
-    const [why = "", count = 0] = [whyNot[i], expected?.[i]];
-    return why === "" || count === 0 ? [] : [{ answer, why, count }];
-  });
-  const [most] = given.sort((a, b) => b.count - a.count);
-  return most === undefined || textWidth(most.answer + most.why) > oneLine ? null : most;
-}
-
-function Mistake({ answer, why }: Wrong) {
-  return (
-    <p {...useOwnWords()} className="in-turn text-wall-foot leading-tight" style={inTurn(4)}>
-      “{quotable(answer)}”? <span className="text-muted">{why}</span>
-    </p>
-  );
-}
-
-/** What the class expected, with the answer that was true in ink. Where nothing stands beside it, it has the whole wall. */
-function Expected({
-  lab,
-  act,
-  isWide,
-}: {
-  readonly lab: LabPicture;
-  readonly act: ActPicture;
-  readonly isWide: boolean;
-}) {
-  const answers = lab.lesson?.act?.question?.answers;
-  const { expected, result } = act;
-  if (result?.isTooShort === true)
-    return <p className="min-w-0 flex-1 text-muted">Stopped too early to tell who was right.</p>;
-  if (expected === null || answers === undefined) return null;
-  if (expected.every((count) => count === 0)) return <Truth answer={answers[result?.truth ?? -1]} />;
-  const largest = Math.max(1, ...expected);
-  const isFull = answers.length > 3;
-  const look = isWide
-    ? {
-        list: `grid grid-cols-[max-content_1fr] items-center gap-x-14 ${isFull ? "gap-y-3.5 text-[3rem]" : "gap-y-6 text-[3.5rem]"} portrait:grid-cols-1`,
-        row: "contents",
-        answer: "leading-none",
-        bar: isFull ? "h-10 rounded-xl" : "h-13 rounded-xl",
-      }
-    : {
-        list: "text-wall-foot",
-        row: "mb-1.5 block",
-        answer: "leading-[1.1]",
-        bar: "h-7 rounded-lg",
-      };
-  return (
-    <section className="min-w-0 flex-1">
-      <h2 className="mb-4 text-muted">What you expected</h2>
-      <ul className={look.list}>
-        {answers.map((answer, i) => {
-          const isTrue = i === result?.truth;
-          const count = expected[i] ?? 0;
-          return (
-            <li key={answer} className={`${look.row} ${isTrue ? "font-strong" : ""}`}>
-              <span className={`block ${look.answer}`}>
-                <OwnWords>{answer}</OwnWords>
-              </span>
-              <span className="flex items-center gap-4.5">
-                <i
-                  aria-hidden="true"
-                  style={{ width: `${(count / largest) * 62}%` }}
-                  className={`shrink-0 border-4 ${look.bar} ${isTrue ? "border-text bg-text" : "border-outline"} ${count === 0 ? "hidden" : ""}`}
-                />
-                <em className="font-strong leading-none whitespace-nowrap not-italic">
-                  {count}
-                  {isTrue && (count === 1 ? " was right" : " were right")}
-                </em>
-              </span>
-            </li>
-          );
-        })}
-      </ul>
-    </section>
-  );
-}
-
-/** Where nobody has answered, as in a rehearsal with bots, there is nobody to count. */
-function Truth({ answer }: { readonly answer: string | undefined }) {
-  if (answer === undefined) return null;
-  return (
-    <section className="min-w-0 flex-1">
-      <h2 className="mb-4 text-muted">The answer</h2>
-      <p className="text-[3.5rem] leading-[1.1] font-strong">
-        <OwnWords>{answer}</OwnWords>
-      </p>
     </section>
   );
 }

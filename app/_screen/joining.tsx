@@ -11,7 +11,10 @@ export function HowToJoin({ className }: { readonly className: string }) {
   return (
     <section aria-label="How to join" className={`w-[35em] shrink-0 ${className}`}>
       <QrCode text={`${origin}/lab/${code}`} quiet={2} className="-m-[2.375em] size-[39.75em]" />
-      <p className="mt-[0.32em] -ml-[0.04em] font-mono text-[10.25em] leading-none font-strong tracking-tight whitespace-nowrap">
+      <p
+        translate="no"
+        className="mt-[0.32em] -ml-[0.04em] font-mono text-[10.25em] leading-none font-strong tracking-tight whitespace-nowrap"
+      >
         {code}
       </p>
       <Address url={origin} className="mt-[0.33em] font-sans text-[max(3em,2.25rem)] leading-[1.2]" />
@@ -24,7 +27,10 @@ export function JoinWith() {
   const { origin, code } = useContext(Door);
   return (
     <span className="wrap-anywhere">
-      Join {spokenAddress(origin)} with <b className="ml-3 font-mono font-strong tracking-[0.06em]">{code}</b>
+      Join <span translate="no">{spokenAddress(origin)}</span> with{" "}
+      <b translate="no" className="ml-3 font-mono font-strong tracking-[0.06em]">
+        {code}
+      </b>
     </span>
   );
 }

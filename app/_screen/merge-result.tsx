@@ -5,6 +5,7 @@ import type { LabPicture } from "@/lib/protocol/lab/picture";
 import { cx } from "../_kit/cx";
 import { textWidth } from "../_map/names";
 import { SiteIcon } from "../_site/site-mark";
+import { ShrinkToFit } from "./shrink-to-fit";
 import { ActFoot, fitted, InTurn, inTurn, Wall } from "./wall";
 import { listed } from "./words";
 
@@ -33,35 +34,37 @@ export function MergeResult({ lab, act }: { readonly lab: LabPicture; readonly a
   const lines = [<>{cast} votes were cast.</>, ...(isCompared ? kept.reverse() : kept)];
   return (
     <Wall isLong>
-      <main className="flex min-h-0 flex-1 flex-col justify-between gap-8 px-24 pt-12 pb-12 portrait:px-10">
-        <p className="sr-only">{act.title}</p>
-        <h1 className="-ml-1.5 font-strong text-[9.25rem] leading-[1.02] tracking-[-0.045em]">
-          <InTurn lines={lines} />
-        </h1>
-        <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={inTurn(3)}>
-          <Rule name="Last write wins" words={lwwWords(merges)}>
-            {rows.map((side, i) => (
-              <Votes key={side.name} {...side} widest={widest} tone={toneOf(i)} />
-            ))}
-          </Rule>
-          <Rule name="CRDT" words={crdtWords(merges)}>
-            {rows.map((side, i) => (
-              <Votes key={side.name} cast={side.cast} kept={side.cast} widest={widest} tone={toneOf(i)} />
-            ))}
-          </Rule>
-          <Rule
-            name="Siblings"
-            words={`${merges.siblings.length > maxRows ? `${merges.siblings.length} totals.` : `${merges.siblings.join(" or ")}?`} You must choose.`}
-          >
-            {merges.siblings.slice(0, maxRows).map((count, i) => (
-              // biome-ignore lint/suspicious/noArrayIndexKey: one branch a side, in their order.
-              <div key={i} className="rounded-[0.8rem] border-4 border-text p-1.25">
-                <Votes cast={count} kept={count} widest={widest} tone={toneOf(i)} isLow />
-              </div>
-            ))}
-          </Rule>
-        </section>
-        <Losers lab={lab} result={result} isMore={result.lostWrites > cast - lww} />
+      <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-10 portrait:px-10">
+        <ShrinkToFit className="flex flex-col justify-between gap-8">
+          <p className="sr-only">{act.title}</p>
+          <h1 className="-ml-1.5 font-strong text-[9.25rem] leading-[1.02] tracking-[-0.045em]">
+            <InTurn lines={lines} />
+          </h1>
+          <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={inTurn(3)}>
+            <Rule name="Last write wins" words={lwwWords(merges)}>
+              {rows.map((side, i) => (
+                <Votes key={side.name} {...side} widest={widest} tone={toneOf(i)} />
+              ))}
+            </Rule>
+            <Rule name="CRDT" words={crdtWords(merges)}>
+              {rows.map((side, i) => (
+                <Votes key={side.name} cast={side.cast} kept={side.cast} widest={widest} tone={toneOf(i)} />
+              ))}
+            </Rule>
+            <Rule
+              name="Siblings"
+              words={`${merges.siblings.length > maxRows ? `${merges.siblings.length} totals.` : `${merges.siblings.join(" or ")}?`} You must choose.`}
+            >
+              {merges.siblings.slice(0, maxRows).map((count, i) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: one branch a side, in their order.
+                <div key={i} className="rounded-[0.8rem] border-4 border-text p-1.25">
+                  <Votes cast={count} kept={count} widest={widest} tone={toneOf(i)} isLow />
+                </div>
+              ))}
+            </Rule>
+          </section>
+          <Losers lab={lab} result={result} isMore={result.lostWrites > cast - lww} />
+        </ShrinkToFit>
       </main>
       <ActFoot
         lab={lab}
@@ -225,23 +228,25 @@ export function OwnMerge({
   const headline = rules.map((rule) => ownMergeWords(merged, rule));
   return (
     <Wall isLong>
-      <main className="flex min-h-0 flex-1 flex-col justify-between gap-8 px-24 pt-12 pb-12 portrait:px-10">
-        <p className="sr-only">{act.title}</p>
-        <h1
-          style={{ fontSize: fitted(headline, 9.25) }}
-          className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
-        >
-          <InTurn lines={headline} />
-        </h1>
-        <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={inTurn(3)}>
-          {rules.map(({ of, name }) => (
-            <div key={of}>
-              <h2 className="mb-5 font-strong text-wall-says tracking-[-0.02em]">{name}</h2>
-              <Things all={all} kept={thingsIn(merged[of])} lost={lostUnder(merged, of)} />
-              <p className="mt-5 text-wall-city text-muted">{backWords(merged, of)}</p>
-            </div>
-          ))}
-        </section>
+      <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-10 portrait:px-10">
+        <ShrinkToFit className="flex flex-col justify-between gap-8">
+          <p className="sr-only">{act.title}</p>
+          <h1
+            style={{ fontSize: fitted(headline, 9.25) }}
+            className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
+          >
+            <InTurn lines={headline} />
+          </h1>
+          <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={inTurn(3)}>
+            {rules.map(({ of, name }) => (
+              <div key={of}>
+                <h2 className="mb-5 font-strong text-wall-says tracking-[-0.02em]">{name}</h2>
+                <Things all={all} kept={thingsIn(merged[of])} lost={lostUnder(merged, of)} />
+                <p className="mt-5 text-wall-city text-muted">{backWords(merged, of)}</p>
+              </div>
+            ))}
+          </section>
+        </ShrinkToFit>
       </main>
       <ActFoot
         lab={lab}

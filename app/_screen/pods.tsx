@@ -53,7 +53,9 @@ function OnePod({ lab, pod }: { readonly lab: LabPicture; readonly pod: PodPictu
       <h2
         className={`font-strong text-[min(3rem,8.5cqw)] leading-[1.15] tracking-[-0.03em] ${isDown ? "-mx-4 bg-outage px-4 text-outage-ink" : ""}`}
       >
-        <span className={`mr-[0.3em] font-medium ${isDown ? "" : "text-muted"}`}>{pod.id}</span>
+        <span translate="no" className={`mr-[0.3em] font-medium ${isDown ? "" : "text-muted"}`}>
+          {pod.id}
+        </span>
         {words} <span className={`inline-block ${isDown ? "" : "text-diverged"}`}>{lostWords(lab, pod)}</span>
       </h2>
       <div className="min-h-0 flex-1 text-section portrait:h-120 portrait:flex-none">

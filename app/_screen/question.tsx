@@ -3,6 +3,8 @@ import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
 import { isTall, useOwnWords } from "../_kit/own-words";
 import { leadersOf } from "../_map/of-lab";
 import { SiteIcon } from "../_site/site-mark";
+import { answerLetters } from "./predictions";
+import { ShrinkToFit } from "./shrink-to-fit";
 import { ActFoot, Wall } from "./wall";
 
 /** One question before the break: how many have answered it, never what. */
@@ -25,52 +27,56 @@ export function Question({
   const leader = leaders.length === 1 ? pod?.sites.find(({ id }) => id === leaders[0]) : undefined;
   return (
     <Wall isLong>
-      <main className="flex min-h-0 flex-1 flex-col px-24 pt-19 portrait:px-10">
-        <p className="flex items-center gap-5 text-[3.25rem] leading-none">
-          {leader !== undefined && <SiteIcon state="primary" className="size-21" />}
-          {leader === undefined ? `${lab.lesson?.acts[act.index]?.system}.` : `${leader.city} leads.`}{" "}
-          {question?.soon}
-        </p>
-        <h1 {...own} className={`mt-5 -ml-2 font-strong text-balance ${sizeOf(question?.ask ?? "")}`}>
-          {question?.ask}
-        </h1>
-        <div className="mt-auto flex items-end justify-between gap-16 pb-12 portrait:flex-col portrait:items-stretch">
-          <ol {...own} className={`grid ${isFull ? "gap-3" : "gap-5"}`}>
-            {question?.answers.map((answer, i) => (
-              <li
-                key={answer}
-                className={`flex items-center gap-9 font-semibold ${isFull ? "text-[3.75rem]" : "text-wall-answer"}`}
-              >
-                <b
-                  className={`grid shrink-0 place-items-center border-6 border-text font-strong ${isFull ? "size-20 rounded-2xl text-[3rem]" : "size-25 rounded-3xl text-[3.75rem]"}`}
+      <main className="flex min-h-0 flex-1 flex-col px-24 pt-19 pb-10 portrait:px-10">
+        <ShrinkToFit className="flex flex-col">
+          <p className="flex items-center gap-5 text-[3.25rem] leading-none">
+            {leader !== undefined && <SiteIcon state="primary" className="size-21 shrink-0" />}
+            {leader === undefined ? `${lab.lesson?.acts[act.index]?.system}.` : `${leader.city} leads.`}{" "}
+            {question?.soon}
+          </p>
+          <h1 {...own} className={`mt-5 -ml-2 font-strong text-balance ${sizeOf(question?.ask ?? "")}`}>
+            {question?.ask}
+          </h1>
+          <div className="mt-auto flex items-end justify-between gap-16 pt-8 portrait:flex-col portrait:items-stretch">
+            <ol {...own} className={`grid ${isFull ? "gap-3" : "gap-5"}`}>
+              {question?.answers.map((answer, i) => (
+                <li
+                  key={answerLetters[i]}
+                  className={`flex items-center gap-9 font-semibold ${isFull ? "text-[3.75rem]" : "text-wall-answer"}`}
                 >
-                  {"ABCD"[i]}
-                </b>
-                {answer}
-              </li>
-            ))}
-          </ol>
-          {/* A teacher who rehearses with bots alone waits for nobody. */}
-          {here > 0 && (
-            <p className="w-130 shrink-0 text-right text-wall-says">
-              <strong className="block text-[17.5rem] leading-[0.86] font-strong tracking-[-0.06em]">
-                {answered}
-              </strong>
-              <span className="mt-5.5 block">of {here} have answered</span>
-              <Seats here={here} answered={answered} />
-            </p>
-          )}
-        </div>
+                  <b
+                    translate="no"
+                    className={`grid shrink-0 place-items-center border-6 border-text font-strong ${isFull ? "size-20 rounded-2xl text-[3rem]" : "size-25 rounded-3xl text-[3.75rem]"}`}
+                  >
+                    {answerLetters[i]}
+                  </b>
+                  <span className="leading-[1.1] wrap-anywhere">{answer}</span>
+                </li>
+              ))}
+            </ol>
+            {/* A teacher who rehearses with bots alone waits for nobody. */}
+            {here > 0 && (
+              <p className="w-130 shrink-0 text-right text-wall-says">
+                <strong className="block text-[17.5rem] leading-[0.86] font-strong tracking-[-0.06em]">
+                  {answered}
+                </strong>
+                <span className="mt-5.5 block">of {here} have answered</span>
+                <Seats here={here} answered={answered} />
+              </p>
+            )}
+          </div>
+        </ShrinkToFit>
       </main>
       <ActFoot lab={lab} />
     </Wall>
   );
 }
 
-/** A long question is written smaller, so that it stays within two or three lines. */
+/** A long question is written smaller, to leave room for the answers. */
 function sizeOf(ask: string): string {
   if (ask.length <= 42 && !isTall(ask)) return "text-wall-question";
   if (ask.length <= 75) return "text-wall-headline";
+  if (ask.length > 150) return "text-[5rem] leading-[1.1] tracking-[-0.03em]";
   return `${ask.length <= 92 ? "text-[6.75rem]" : "text-[6rem]"} leading-[1.02] tracking-[-0.04em]`;
 }
 

@@ -12,8 +12,10 @@ export function RejoinCode({ className }: { readonly className: string }) {
   return (
     <section aria-label="How to rejoin" className={`shrink-0 text-center ${className}`}>
       <QrCode text={`${origin}/lab/${code}`} quiet={2} className="mx-auto size-84" />
-      <p className="mt-3 font-mono text-[4.75rem] leading-none font-strong">{code}</p>
-      <p className="mt-2 text-[2.25rem] leading-tight tracking-tight wrap-anywhere">
+      <p translate="no" className="mt-3 font-mono text-[4.75rem] leading-none font-strong">
+        {code}
+      </p>
+      <p translate="no" className="mt-2 text-[2.25rem] leading-tight tracking-tight wrap-anywhere">
         {spokenAddress(origin)}
       </p>
     </section>

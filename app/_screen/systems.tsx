@@ -2,6 +2,7 @@ import type { ActPicture } from "@/lib/protocol/lab/lesson";
 import type { LabPicture } from "@/lib/protocol/lab/picture";
 import { QrCode } from "../_join/qr-code";
 import { SiteIcon } from "../_site/site-mark";
+import { ShrinkToFit } from "./shrink-to-fit";
 import { ActFoot, Headline, Wall } from "./wall";
 import { isSlow, rowNameOf, systemsHeadline, waitedMs, waitName } from "./words";
 
@@ -10,6 +11,9 @@ function isAboutSpeed(acts: readonly ActPicture[]): boolean {
   const results = acts.flatMap(({ result }) => result ?? []);
   return results.some(isSlow) && results.every(({ merges }) => merges === null);
 }
+
+/** More rows would be too small to read from the back of the room. */
+const maxRows = 8;
 
 /** What each system cost: one row more after every act, the newest framed. */
 export function Systems({
@@ -24,54 +28,59 @@ export function Systems({
 }) {
   const played = lab.lesson?.acts ?? [];
   const token = lab.lesson?.isOver === true ? lab.lesson.reportToken : undefined;
-  // More than six rows share the height that six have.
-  const row = { height: `${Math.min(7, (token === undefined ? 43 : 36) / Math.max(1, acts.length))}rem` };
   const nameOf = rowNameOf(acts);
   const hasSpeed = isAboutSpeed(acts);
   const columns = [waitName(acts), "writes lost", "stale reads", hasSpeed ? "seconds a save" : "conflicts"];
   const newest = lab.lesson?.act == null ? acts.at(-1) : played[lab.lesson.act.index];
+  const first = Math.max(0, acts.findIndex(({ id }) => id === newest?.id) + 1 - maxRows);
+  const shown = acts.slice(first, first + maxRows);
+  // More than six rows share the height that six have.
+  const row = { height: `${Math.min(7, (token === undefined ? 42 : 36) / Math.max(1, shown.length))}rem` };
   return (
     <Wall isLong>
-      <main className="min-h-0 flex-1 portrait:overflow-x-auto">
+      <main className="flex min-h-0 flex-1 flex-col pb-6 portrait:overflow-x-auto">
         <div className="flex items-start justify-between">
           <Headline>{systemsHeadline(acts)}</Headline>
           {token !== undefined && <Report url={`${origin}/report/${lab.code}#${token}`} />}
         </div>
-        <table className="mx-18 mt-6 w-[calc(100%-9rem)] border-separate border-spacing-0 portrait:mx-4 portrait:w-[calc(100%-2rem)]">
-          <thead>
-            <tr className="align-bottom text-wall-city leading-[1.05]">
-              <th scope="col" className="text-left font-medium">
-                <span className="sr-only">System</span>
-              </th>
-              {columns.map((name) => (
-                <th
-                  key={name}
-                  scope="col"
-                  className="w-60 px-6 pb-3.5 text-right font-medium portrait:w-36 portrait:px-2"
-                >
-                  {name.split(" ").map((word) => (
-                    <span key={word} className="block">
-                      {word}{" "}
-                    </span>
-                  ))}
+        <ShrinkToFit>
+          <table className="mx-18 mt-6 w-[calc(100%-9rem)] border-separate border-spacing-0 portrait:mx-4 portrait:w-[calc(100%-2rem)]">
+            <thead>
+              <tr className="align-bottom text-wall-city leading-[1.05]">
+                <th scope="col" className="px-6 pb-3.5 text-left font-medium text-muted">
+                  <span className="sr-only">System</span>
+                  {shown.length < acts.length && `The report lists all ${acts.length} acts.`}
                 </th>
+                {columns.map((name) => (
+                  <th
+                    key={name}
+                    scope="col"
+                    className="w-60 px-6 pb-3.5 text-right font-medium portrait:w-36 portrait:px-2"
+                  >
+                    {name.split(" ").map((word) => (
+                      <span key={word} className="block">
+                        {word}{" "}
+                      </span>
+                    ))}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>
+              {shown.map((act) => (
+                <Row
+                  key={act.id}
+                  act={act}
+                  name={nameOf(act)}
+                  hasSpeed={hasSpeed}
+                  nth={played.indexOf(act) + 1}
+                  isNew={act.id === newest?.id}
+                  style={row}
+                />
               ))}
-            </tr>
-          </thead>
-          <tbody>
-            {acts.map((act) => (
-              <Row
-                key={act.id}
-                act={act}
-                name={nameOf(act)}
-                hasSpeed={hasSpeed}
-                nth={played.indexOf(act) + 1}
-                isNew={act.id === newest?.id}
-                style={row}
-              />
-            ))}
-          </tbody>
-        </table>
+            </tbody>
+          </table>
+        </ShrinkToFit>
       </main>
       <ActFoot lab={lab} />
     </Wall>
@@ -133,8 +142,10 @@ function Row({
         scope="row"
         className={`px-6 text-left font-semibold text-[3.2rem] leading-none tracking-[-0.025em] portrait:px-2 ${frame("first")}`}
       >
-        <small className="inline-block w-15.5 text-[2.5rem] font-medium tracking-normal">{nth}</small>
-        {name}
+        <span className="flex items-baseline py-2">
+          <small className="w-15.5 shrink-0 text-[2.5rem] font-medium tracking-normal">{nth}</small>
+          <span className="wrap-anywhere portrait:min-w-80">{name}</span>
+        </span>
       </th>
       {cells.map(({ value, text, isLoss }, i) => (
         <td

@@ -4,6 +4,7 @@ import { OwnWords } from "../_kit/own-words";
 import { Mark } from "../_kit/wordmark";
 import { textWidth } from "../_map/names";
 import { JoinWith } from "./joining";
+import { ShrinkToFit } from "./shrink-to-fit";
 
 /**
  * The page of a projector: everything on it is sized by its width, and nothing on it can be operated. On a phone
@@ -41,12 +42,15 @@ export function Headline({ children }: { readonly children: string }) {
 /** One quiet line at the foot: which act this is, and at its right how to join, or what goes on. */
 export function Foot({ left, right }: { readonly left: ReactNode; readonly right?: ReactNode }) {
   return (
-    <footer className="relative flex items-center justify-between gap-12 px-24 pb-10 text-wall-foot portrait:flex-col portrait:items-start portrait:gap-2 portrait:px-10">
-      <p className="flex min-w-0 items-center portrait:max-w-full">
-        <Mark className="mr-4.5 size-11 shrink-0" />
-        <span className="truncate">{left}</span>
-      </p>
-      <p className="max-w-[60%] shrink-0 text-right portrait:max-w-full portrait:text-left">{right}</p>
+    // Tall enough for two lines. The negative margin keeps a single line from taking more room than it needs.
+    <footer className="flex shrink-0 flex-col px-24 pb-4 text-wall-foot portrait:px-10 portrait:pb-10 landscape:-mt-6 landscape:h-27">
+      <ShrinkToFit className="flex items-center justify-between gap-12 portrait:flex-col portrait:items-start portrait:gap-2">
+        <p className="flex min-w-0 items-center portrait:max-w-full">
+          <Mark className="mr-4.5 size-11 shrink-0" />
+          <span className="min-w-0">{left}</span>
+        </p>
+        <p className="max-w-[60%] shrink-0 text-right portrait:max-w-full portrait:text-left">{right}</p>
+      </ShrinkToFit>
     </footer>
   );
 }

@@ -1,0 +1,134 @@
+import type { ActPicture } from "@/lib/protocol/lab/lesson";
+import { cx } from "../_kit/cx";
+import { OwnWords, quotable, useOwnWords } from "../_kit/own-words";
+import { textWidth } from "../_map/names";
+import { inTurn } from "./wall";
+
+type Props = { readonly act: ActPicture; readonly answers: readonly string[] };
+
+export const answerLetters = "ABCD";
+
+/** Answers wider than this, in em, take the room of the bars and are referred to by letter. */
+const maxShortWidth = 28;
+const areLong = (answers: readonly string[]) => answers.some((answer) => textWidth(answer) > maxShortWidth);
+
+/** The index of the most popular wrong answer for which the lesson has an explanation. */
+export function commonMistake({ expected, whyNot = [] }: ActPicture): number | null {
+  const counts = whyNot.map((why, i) => (why === "" ? 0 : (expected?.[i] ?? 0)));
+  const most = Math.max(0, ...counts);
+  return most === 0 ? null : counts.indexOf(most);
+}
+
+export function Mistake({ act, answers }: Props) {
+  const own = useOwnWords();
+  const index = commonMistake(act) ?? -1;
+  const answer = answers[index];
+  if (answer === undefined) return null;
+  return (
+    <p {...own} className="in-turn text-wall-foot leading-tight" style={inTurn(4)}>
+      {areLong(answers) ? <b translate="no">{answerLetters[index]}?</b> : `“${quotable(answer)}”?`}{" "}
+      <span className="text-muted">{act.whyNot?.[index]}</span>
+    </p>
+  );
+}
+
+/** How many students chose each answer, with the right one in bold. `isWide`: nothing is shown beside it. */
+export function Predictions({ act, answers, isWide }: Props & { readonly isWide: boolean }) {
+  const { expected, result } = act;
+  if (result?.isTooShort === true)
+    return <p className="min-w-0 flex-1 text-muted">Stopped too early to tell who was right.</p>;
+  if (expected === null || answers.length === 0) return null;
+  if (expected.every((count) => count === 0)) return <RightAnswer answer={answers[result?.truth ?? -1]} />;
+  const rows = answers.map((answer, i) => ({
+    letter: answerLetters.charAt(i),
+    answer,
+    count: expected[i] ?? 0,
+    isRight: i === result?.truth,
+  }));
+  const isLong = areLong(answers);
+  return (
+    <section className={cx("min-w-0", isLong ? "landscape:flex-2" : "flex-1")}>
+      <h2 className="mb-4 text-muted">What you predicted</h2>
+      {isLong ? <LetteredList rows={rows} /> : <BarChart rows={rows} isWide={isWide} />}
+    </section>
+  );
+}
+
+type Row = {
+  readonly letter: string;
+  readonly answer: string;
+  readonly count: number;
+  readonly isRight: boolean;
+};
+
+function Count({ row: { count, isRight } }: { readonly row: Row }) {
+  return (
+    <em className="font-strong leading-none whitespace-nowrap not-italic">
+      {count}
+      {isRight && (count === 1 ? " was right" : " were right")}
+    </em>
+  );
+}
+
+function LetteredList({ rows }: { readonly rows: readonly Row[] }) {
+  return (
+    <ul className="grid grid-cols-[max-content_minmax(0,1fr)_max-content] items-baseline gap-x-6 gap-y-3 text-wall-foot">
+      {rows.map((row) => (
+        <li key={row.letter} className={cx("contents", row.isRight && "font-strong")}>
+          <b translate="no">{row.letter}</b>
+          <span>
+            <OwnWords>{row.answer}</OwnWords>
+          </span>
+          <Count row={row} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function BarChart({ rows, isWide }: { readonly rows: readonly Row[]; readonly isWide: boolean }) {
+  const largest = Math.max(...rows.map(({ count }) => count));
+  const isFull = rows.length > 3;
+  const look = isWide
+    ? {
+        list: `grid grid-cols-[fit-content(60%)_minmax(0,1fr)] items-center gap-x-14 ${isFull ? "gap-y-3.5 text-[3rem]" : "gap-y-6 text-[3.5rem]"} portrait:grid-cols-1`,
+        row: "contents",
+        bar: isFull ? "h-10 rounded-xl" : "h-13 rounded-xl",
+      }
+    : { list: "text-wall-foot", row: "mb-1.5 block", bar: "h-7 rounded-lg" };
+  return (
+    <ul className={look.list}>
+      {rows.map((row) => (
+        <li key={row.letter} className={cx(look.row, row.isRight && "font-strong")}>
+          <span className="block leading-[1.1] wrap-anywhere">
+            <OwnWords>{row.answer}</OwnWords>
+          </span>
+          <span className="flex items-center gap-4.5">
+            {row.count > 0 && (
+              <i
+                aria-hidden="true"
+                // The longest bar leaves room for "40 were right".
+                style={{ width: `calc(min(62%, 100% - 7em) * ${row.count / largest})` }}
+                className={cx("border-4", look.bar, row.isRight ? "border-text bg-text" : "border-outline")}
+              />
+            )}
+            <Count row={row} />
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Shown instead of the counts if nobody answered, as in a rehearsal with bots. */
+function RightAnswer({ answer }: { readonly answer: string | undefined }) {
+  if (answer === undefined) return null;
+  return (
+    <section className="min-w-0 flex-1">
+      <h2 className="mb-4 text-muted">The answer</h2>
+      <p className="text-[3.5rem] leading-[1.1] font-strong">
+        <OwnWords>{answer}</OwnWords>
+      </p>
+    </section>
+  );
+}
