@@ -108,6 +108,8 @@ function NoReport({ error, code }: { readonly error: ApiError; readonly code: st
 function pageAsFile(sheet: HTMLElement, title: string): string {
   const copy = sheet.cloneNode(true) as HTMLElement;
   for (const gone of copy.querySelectorAll("[data-live]")) gone.remove();
+  // Glossary terms need scripts, so they become plain text.
+  for (const term of copy.querySelectorAll("button")) term.replaceWith(...term.childNodes);
   const styles = [...document.styleSheets].flatMap((sheet) => rulesOf(sheet)).join("\n");
   const page = document.implementation.createHTMLDocument(title);
   page.documentElement.lang = "en";
@@ -141,6 +143,8 @@ function rulesOf(sheet: CSSStyleSheet): readonly string[] {
 const paperHeight = 1115;
 /** With this size of a rem what fills a wide window fills the width of the paper. */
 const widest = 9.2;
+/** A report that would need a smaller rem than this is printed on several pages instead. */
+const smallest = 7.5;
 
 /**
  * Makes everything on the sheet as small as it must be to stay on one page: a lesson of six acts has more to tell than
@@ -154,5 +158,6 @@ function fitOnPaper(sheet: HTMLElement): void {
   sheet.style.width = "85.4rem";
   const rems = sheet.scrollHeight / rem;
   sheet.style.width = width;
-  root.style.setProperty("--on-paper", `${Math.min(widest, paperHeight / rems).toFixed(2)}px`);
+  const onOnePage = Math.min(widest, paperHeight / rems);
+  root.style.setProperty("--on-paper", `${(onOnePage < smallest ? widest : onOnePage).toFixed(2)}px`);
 }

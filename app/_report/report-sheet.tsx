@@ -9,6 +9,7 @@ import { Wordmark } from "../_kit/wordmark";
 import { HeardMark } from "../_seat/heard";
 import { RiftEdge } from "../_seat/side-banner";
 import { ActsTable, Deaths, SystemsTable, Written } from "./tables";
+import { hasTakeaway, Takeaways } from "./takeaways";
 import { closing, counted, isPlayed, ownDeeds, unitOf } from "./words";
 
 /** One sheet, on a screen and on paper: what died, your own city, act by act, the price of each system. */
@@ -30,12 +31,14 @@ export function ReportSheet({
   const unit = unitOf(acts);
   const claims = measuredClaims(acts);
   return (
-    <main className="paper mx-auto max-w-[85.4rem] overflow-hidden bg-surface px-6 pb-10 sheet:px-[6.4rem]">
-      <div className="-mx-6 flex flex-col bg-ice px-6 pt-6 pb-2 sheet:-mx-[6.4rem] sheet:px-[6.4rem] sheet:pt-8.5">
+    <main className="paper mx-auto max-w-[85.4rem] overflow-hidden bg-surface box-decoration-clone px-6 pb-10 wrap-break-word sheet:px-[6.4rem] print:pt-12">
+      <div className="-mx-6 flex flex-col bg-ice px-6 pt-6 pb-2 sheet:-mx-[6.4rem] sheet:px-[6.4rem] sheet:pt-8.5 print:-mt-12">
         {/* On a phone what died comes first, and when it was and what to do with the sheet below it. */}
         <header className="contents items-center gap-x-5 text-words sheet:flex">
-          <Wordmark className="text-words" />
-          <p className="order-last mt-5 text-muted sheet:order-none sheet:mt-0 sheet:ml-auto">
+          <div className="hidden shrink-0 print:block">
+            <Wordmark className="text-words" />
+          </div>
+          <p className="order-last mt-5 min-w-0 flex-1 text-muted sheet:order-none sheet:mt-0 print:text-right">
             <OwnWords>{sentence(report.title || report.lesson)}</OwnWords> {report.students}{" "}
             {report.students === 1 ? "student" : "students"}
             {report.bots > 0 && ` and ${report.bots} bots`}, {dayOf(report.beganAt)}.
@@ -69,6 +72,11 @@ export function ReportSheet({
             <SystemsTable acts={report.acts} />
           </Part>
         </>
+      )}
+      {acts.some(hasTakeaway) && (
+        <Part title="Takeaways">
+          <Takeaways acts={report.acts} />
+        </Part>
       )}
       {lost > 0 && (
         <Part title={`Whose ${unit}s died`}>
@@ -167,9 +175,9 @@ function Mine({
     </Fragment>
   ));
   return (
-    <div className="mt-6 flex items-center gap-4 text-[min(1.4375rem,5vw)] leading-snug tracking-[-0.015em] paper:w-[35.5rem] paper:self-end paper:justify-self-end print:text-field">
+    <div className="mt-6 flex items-center gap-4 text-[min(1.4375rem,5vw)] leading-snug tracking-[-0.015em] paper:mt-32 paper:w-[35.5rem] paper:self-end paper:justify-self-end print:text-field">
       {saved > 0 && <HeardMark look={lost > 0 ? "lost" : "saved"} className="size-12 shrink-0" />}
-      <p>
+      <p className="min-w-0">
         <label className="font-strong">
           You were{" "}
           <select

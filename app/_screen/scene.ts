@@ -1,4 +1,4 @@
-import type { ActPicture, ActResult, HandStep, LessonPicture } from "@/lib/protocol/lab/lesson";
+import type { ActPicture, ActResult, HandStep, LessonPicture, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
 
 type ActNow = NonNullable<LessonPicture["act"]>;
@@ -20,6 +20,7 @@ export type Scene =
   | { readonly show: "rift"; readonly pod: PodPicture }
   | { readonly show: "calm"; readonly pod: PodPicture }
   | { readonly show: "failover" | "merge"; readonly act: ActPicture; readonly pod: PodPicture | null }
+  | { readonly show: "takeaway"; readonly act: ActPicture; readonly takeaway: Takeaway }
   | { readonly show: "systems"; readonly acts: readonly ActPicture[] }
   /** Several systems side by side. */
   | { readonly show: "pods"; readonly pods: readonly PodPicture[] };
@@ -43,13 +44,12 @@ export function sceneOf(lab: LabPicture): Scene {
   }
   if (lesson.isOver) return { show: "systems", acts: playedOf(lesson) };
   if (lesson.act === null) return { show: "lobby" };
-  const { index, step, question, task } = lesson.act;
+  const { index, step, question, task, showsTakeaway } = lesson.act;
+  const act = lesson.acts[index];
+  if (showsTakeaway && act?.takeaway !== undefined) return { show: "takeaway", act, takeaway: act.takeaway };
   if (task.do === "merge") return { show: "merging", act: lesson.act };
   if (step === "predict" && question !== null) return { show: "question", act: lesson.act, pod };
-  if (step === "explain") {
-    const act = lesson.acts[index];
-    if (act !== undefined && act.result !== null) return resultScene(act, lesson, pod);
-  }
+  if (step === "explain" && act?.result != null) return resultScene(act, lesson, pod);
   if (pod === null) return { show: "lobby" };
   if (second !== undefined) return { show: "pods", pods: working };
   const live = liveScene(pod, lab);

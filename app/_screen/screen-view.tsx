@@ -16,6 +16,7 @@ import { Question } from "./question";
 import { Provisional, RejoinBar } from "./rejoin";
 import { type Scene, sceneOf } from "./scene";
 import { Systems } from "./systems";
+import { TakeawayScreen } from "./takeaway";
 import { riftHeadline, systemsHeadline } from "./words";
 
 /** Only a class that writes a merge needs its exercises. */
@@ -85,6 +86,8 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
       return <MergeResult lab={lab} act={scene.act} />;
     case "systems":
       return <Systems lab={lab} acts={scene.acts} origin={origin} />;
+    case "takeaway":
+      return <TakeawayScreen lab={lab} act={scene.act} takeaway={scene.takeaway} />;
     case "pods":
       return <Pods lab={lab} pods={scene.pods} />;
     default:
@@ -106,6 +109,8 @@ function told(scene: Scene, lab: LabPicture): string {
       return calmHeadline(scene.pod, lab.cities);
     case "systems":
       return systemsHeadline(scene.acts);
+    case "takeaway":
+      return `${scene.takeaway.term}: ${scene.takeaway.text}`;
     default:
       // What was said last would stay on the page, and no longer be true.
       return "";

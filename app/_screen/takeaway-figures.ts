@@ -133,7 +133,10 @@ function capSentence(result: ActResult): string {
       : `CAP does not promise either property. This run was neither available on every side nor consistent (linearizable): ${violation}.`;
   const theorem =
     "CAP: during a partition, a system cannot be both available on every side and consistent (linearizable).";
-  return violation === null ? theorem : `${theorem} This run was not consistent: ${violation}.`;
+  if (violation !== null) return `${theorem} This run was not consistent: ${violation}.`;
+  return result.refused === 0 && result.conflicts > 0
+    ? `${theorem} Here no write was rejected, but conflicting writes were discarded.`
+    : theorem;
 }
 
 function partitionFigures({ asks }: Act, result: ActResult, loss: Figure): TakeawayFigures["figures"] {
@@ -171,7 +174,7 @@ function mergeFigures(merged: NonNullable<ActResult["merged"]>): TakeawayFigures
 }
 
 function staleFigure({ staleReads, reads }: ActResult): Figure {
-  const caption = reads === undefined ? "during this act" : `out of ${counted(reads, "read")}`;
+  const caption = reads === undefined ? "after the fault" : `out of ${counted(reads, "read")}`;
   return { value: countOrNo(staleReads, "stale read"), caption };
 }
 

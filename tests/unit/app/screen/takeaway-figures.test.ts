@@ -62,6 +62,11 @@ describe("after a partition", () => {
     ["rejecting writes does not prove consistency", rejecting, /does not prove consistency/],
     ["a system can have neither property", { ...rejecting, staleReads: 1 }, /neither available/],
     ["a conflict alone refutes nothing", { ...rejecting, lostWrites: 2, conflicts: 2 }, /does not prove/],
+    [
+      "conflicts are reported after a side goes idle",
+      { sides: sides(true, false), refused: 0, conflicts: 4 },
+      /no write was rejected/,
+    ],
     ["an idle side is not called unavailable", { sides: sides(true, false) }, /^CAP: during [^.]*\.$/],
   ])("%s", (_, result, sentence) => {
     expect(summary(result).conclusion).toMatch(sentence);

@@ -1,0 +1,52 @@
+import type { ClassReport } from "@/lib/protocol/lab/class-report";
+import { WithTerms } from "../_glossary/term";
+import { cx } from "../_kit/cx";
+import { useOwnWords } from "../_kit/own-words";
+import { takeawayFigures } from "../_screen/takeaway-figures";
+
+type Act = ClassReport["acts"][number];
+
+/** An act without a takeaway of its own is still listed if its figures say something about RTO, RPO or CAP. */
+export function hasTakeaway(act: Act): boolean {
+  return act.takeaway !== undefined || takeawayFigures(act)?.conclusion != null;
+}
+
+/** Each act's concept beside the class's own figures. */
+export function Takeaways({ acts }: Pick<ClassReport, "acts">) {
+  return <ol>{acts.map((act, i) => hasTakeaway(act) && <Takeaway key={act.id} act={act} nth={i + 1} />)}</ol>;
+}
+
+function Takeaway({ act, nth }: { readonly act: Act; readonly nth: number }) {
+  const own = useOwnWords();
+  const summary = takeawayFigures(act);
+  return (
+    <li className="grid break-inside-avoid grid-cols-1 gap-x-4 gap-y-2 border-t border-line py-3 text-words first:border-t-0 sheet:grid-cols-[1.5rem_minmax(0,1fr)_minmax(0,1fr)] sheet:items-baseline">
+      <span className="hidden text-xl whitespace-nowrap text-muted sheet:block">{nth}</span>
+      <div {...own} className="sheet:pr-6">
+        <h3 className="text-xl font-strong tracking-[-0.02em]">
+          <WithTerms text={act.takeaway?.term ?? act.title} />
+        </h3>
+        {act.takeaway !== undefined && (
+          <p>
+            <WithTerms text={act.takeaway.text} />
+          </p>
+        )}
+      </div>
+      {summary !== null && (
+        <div>
+          <p>
+            {summary.figures.map(({ value, caption, term, isLoss }) => (
+              <span key={caption}>
+                <b className={cx("font-strong", isLoss && "text-diverged")}>{value}</b>
+                {term === undefined && ` (${caption})`}.{" "}
+              </span>
+            ))}
+          </p>
+          <p className="text-muted">
+            {summary.conclusion !== null && <WithTerms text={summary.conclusion} />} {summary.caveat}
+          </p>
+        </div>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,71 @@
+import type { ClassResult } from "@/lib/lesson/class-result";
+import { cx } from "../_kit/cx";
+import { LossMark } from "../_site/site-mark";
+import { minDowntimeMs } from "./takeaway-figures";
+import { counted } from "./words";
+
+const maxLossMarks = 8;
+
+/** The textbook diagram, not to scale: lost writes lie before the failure, and downtime after it. */
+export function RecoveryTimeline({ result }: { readonly result: ClassResult }) {
+  const { lostWrites, backgroundLost, downMs, isStillDown, leaderChanges = 0, gone = [] } = result;
+  const hasLoss = lostWrites + backgroundLost > 0;
+  const wasDown = downMs >= minDowntimeMs;
+  const [lastSafe, failure, recovery] =
+    leaderChanges > 0
+      ? [
+          "last replicated write",
+          gone.length > 0 ? "primary fails" : "primary is cut off",
+          "failover complete",
+        ]
+      : ["last surviving write", "failure", wasDown ? "writes resume" : "writes continue"];
+  return (
+    <div
+      aria-hidden="true"
+      className="mb-12 grid grid-cols-[6%_44%_44%_6%] gap-y-16 text-[2.5rem] portrait:hidden"
+    >
+      <span className="col-start-2">{hasLoss && lastSafe}</span>
+      <span className="flex justify-between gap-8">
+        <span>{failure}</span>
+        <span>{isStillDown ? "no recovery yet" : recovery}</span>
+      </span>
+      <span className="col-start-1 h-20 bg-replica" />
+      <span className={cx("relative flex items-center justify-evenly", hasLoss ? "bg-sunken" : "bg-replica")}>
+        {hasLoss && <Tick />}
+        {Array.from({ length: Math.min(lostWrites, maxLossMarks) }, (_, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the marks are identical.
+          <LossMark key={i} className="size-19" />
+        ))}
+        {lostWrites > maxLossMarks && <b className="text-diverged">…</b>}
+      </span>
+      <span className={cx("relative", wasDown ? "bg-outage" : "bg-replica")}>
+        <Tick />
+      </span>
+      <span className={cx("relative", isStillDown ? "bg-outage" : "bg-replica")}>
+        {wasDown && !isStillDown && <Tick />}
+      </span>
+    </div>
+  );
+}
+
+function Tick() {
+  return <i className="absolute -top-13 -bottom-5 left-0 w-1.25 bg-text" />;
+}
+
+const sideColours = ["bg-ice", "bg-sand", "bg-heath"] as const;
+
+/** The sides of the partition. Each offline phone is a side, so there may be too many to draw. */
+export function PartitionSides({ result: { sides = [] } }: { readonly result: ClassResult }) {
+  if (sides.length > sideColours.length) return null;
+  return (
+    <ul className="mb-10 flex gap-12 portrait:flex-col portrait:gap-4">
+      {sides.map(({ name, sites, canSave }, i) => (
+        <li key={name} className={cx("min-w-0 flex-1 px-10 py-8 text-[2.5rem]", sideColours[i])}>
+          <b className="block font-strong text-[3.5rem] tracking-[-0.03em]">{name}</b>{" "}
+          {counted(sites.length, "city", "cities")}
+          {canSave && ", kept accepting writes"}
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,95 @@
+import { classResultOf } from "@/lib/lesson/class-result";
+import type { ActPicture, Takeaway } from "@/lib/protocol/lab/lesson";
+import type { LabPicture } from "@/lib/protocol/lab/picture";
+import { cx } from "../_kit/cx";
+import { useOwnWords } from "../_kit/own-words";
+import { ShrinkToFit } from "./shrink-to-fit";
+import { PartitionSides, RecoveryTimeline } from "./takeaway-diagrams";
+import { type Figure, takeawayFigures } from "./takeaway-figures";
+import { ActFoot, fitted, inTurn, Wall } from "./wall";
+import { counted } from "./words";
+
+/** The last screen of an act: the concept's name and definition over the class's own figures. */
+export function TakeawayScreen({
+  lab,
+  act,
+  takeaway: { term, text },
+}: {
+  readonly lab: LabPicture;
+  readonly act: ActPicture;
+  readonly takeaway: Takeaway;
+}) {
+  const own = useOwnWords();
+  return (
+    <Wall isLong>
+      <main className="flex min-h-0 flex-1 flex-col px-24 pt-16 pb-10 portrait:px-10">
+        <ShrinkToFit className="flex flex-col">
+          <h1
+            {...own}
+            style={{ fontSize: fitted([term], 8.5) }}
+            className="font-strong leading-[1.08] tracking-[-0.045em]"
+          >
+            {term}
+          </h1>
+          <p {...own} className="mt-4 text-[3.5rem] leading-[1.15] tracking-[-0.02em] text-pretty text-muted">
+            {text}
+          </p>
+          <div className="in-turn my-auto pt-10" style={inTurn(1)}>
+            {act.does === "merge" ? <Solved lab={lab} /> : <Measurements act={act} />}
+          </div>
+        </ShrinkToFit>
+      </main>
+      <ActFoot lab={lab} right={act.does === "merge" ? undefined : act.system} />
+    </Wall>
+  );
+}
+
+function Measurements({ act }: { readonly act: ActPicture }) {
+  const summary = takeawayFigures(act);
+  if (act.result === null || summary === null) return null;
+  const { kind, figures, conclusion, caveat } = summary;
+  const result = classResultOf(act.result, act.does);
+  return (
+    <>
+      {kind === "recovery" && <RecoveryTimeline result={result} />}
+      {kind === "partition" && <PartitionSides result={result} />}
+      <div
+        className={cx(
+          "grid gap-y-8 portrait:grid-cols-1",
+          kind === "recovery" ? "grid-cols-[44fr_50fr] landscape:pl-[6%]" : "grid-cols-2 gap-x-12",
+        )}
+      >
+        {figures.map((figure) => (
+          <BigFigure key={figure.caption} figure={figure} hasRule={kind === "other"} />
+        ))}
+      </div>
+      <p className="mt-10 text-[2.5rem] text-pretty">
+        {conclusion} <span className="text-muted">{caveat}</span>
+      </p>
+    </>
+  );
+}
+
+function Solved({ lab: { cities, lesson } }: { readonly lab: LabPicture }) {
+  const students = cities.filter(({ isHere, isBot }) => isHere && !isBot).length;
+  if (students === 0) return null;
+  const value = `${Math.min(students, lesson?.act?.solved ?? 0)} of ${counted(students, "student")}`;
+  return <BigFigure figure={{ value, caption: "wrote a merge function that passes every test" }} hasRule />;
+}
+
+function BigFigure({ figure, hasRule }: { readonly figure: Figure; readonly hasRule: boolean }) {
+  return (
+    <p className={cx("min-w-0 text-[2.5rem] leading-[1.3]", hasRule && "border-t-[0.5rem] border-text pt-8")}>
+      <strong
+        className={cx(
+          "mb-3 block font-strong text-[5.5rem] leading-[1.05] tracking-[-0.035em]",
+          figure.isLoss && "text-diverged",
+        )}
+      >
+        {figure.value}
+      </strong>{" "}
+      <span className="text-muted">{figure.caption}</span>{" "}
+      {figure.term !== undefined && <b className="block font-strong">{figure.term}</b>}
+    </p>
+  );
+}
