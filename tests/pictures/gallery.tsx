@@ -7,10 +7,12 @@ import { consoleStates } from "./console-states";
 import { homeStates } from "./home-states";
 import { actCount, drawMoment, type PageOf, play } from "./lesson-pages";
 import { mapStates } from "./map-states";
+import { pagesWith, type TeacherTexts } from "./projector-limits";
 import { reportStates } from "./report-states";
 import { screenStates } from "./screen-states";
 import { seatStates } from "./seat-states";
 import type { PageState } from "./state";
+import { takeawayStates } from "./takeaway-states";
 
 /** Every state that `npm run pictures` shows. A page's states stand in a file of their own. */
 const states: readonly PageState[] = [
@@ -18,6 +20,7 @@ const states: readonly PageState[] = [
   ...consoleStates,
   ...mapStates,
   ...screenStates,
+  ...takeawayStates,
   ...seatStates,
   ...reportStates,
 ];
@@ -38,7 +41,11 @@ function showMoment(n: number, of: PageOf): void {
   flushSync(() => root?.render(<StrictMode key={shown}>{drawMoment(n, of)}</StrictMode>));
 }
 
+function showWithTexts(page: string, texts: TeacherTexts): void {
+  flushSync(() => root?.render(<StrictMode key={page}>{pagesWith(texts)[page]}</StrictMode>));
+}
+
 /** `?state=screen-rift` is the page of one state. Every page says which there are, and shows them. */
 Object.assign(window, { states: states.map(({ name, on }) => ({ name, on })), show });
-Object.assign(window, { actCount, play, showMoment });
+Object.assign(window, { actCount, play, showMoment, showWithTexts });
 show(new URLSearchParams(location.search).get("state") ?? "");

@@ -1,9 +1,10 @@
 import { Checked } from "@/app/_check/room-check";
 import { Button } from "@/app/_kit/button";
 import { ReportSheet } from "@/app/_report/report-sheet";
+import { takeawayFor } from "@/lib/glossary/glossary";
 import type { LabCode } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
-import type { ActResult } from "@/lib/protocol/lab/lesson";
+import type { ActResult, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { PathFound, Room } from "@/lib/protocol/lab/room-check";
 import { lab, pod, site } from "./seat-fixtures";
 import type { PageState } from "./state";
@@ -20,6 +21,12 @@ const calm: ActResult = {
     conflicts: 0,
   },
   ...{ writeP50Ms: 41, merges: null, truth: 1 },
+};
+
+const takeaways: Readonly<Record<string, Takeaway>> = {
+  "leader-dies": takeawayFor("async-replication"),
+  "room-splits": takeawayFor("lww"),
+  "same-with-a-crdt": takeawayFor("crdt"),
 };
 
 function played(
@@ -42,6 +49,7 @@ function played(
       expected,
       result: { ...calm, ...result },
     },
+    takeaway: takeaways[id],
     question: { ask: title, answers: [most, "the truth", "something else"] },
     whyNot: ["The last votes were on the leader’s disk only.", "", "The other cities go on without it."],
   };
@@ -74,26 +82,32 @@ export const aReport: ClassReport = {
       phases,
       staleReads: 2,
     }),
-    played("room-splits", "The room splits", "Active-active, last-write-wins", ["all votes kept", [11, 3, 0]], {
-      ...{ lostWrites: 14, staleReads: 11, conflicts: 1 },
-      cause: "South wrote later, so last write wins kept South’s page.",
-      lostBy: lostBy(
-        ["tokyo", 3],
-        ["montreal", 3],
-        ["london", 2],
-        ["beijing", 2],
-        ["almaty", 2],
-        ["istanbul", 1],
-        ["helsinki", 1],
-      ),
-      merges: {
-        ...{ cast: 23, lww: 9, crdt: 23, siblings: [14, 9] },
-        bySide: [
-          { name: "North", cast: 14, kept: 0 },
-          { name: "South", cast: 9, kept: 9 },
-        ],
+    played(
+      "room-splits",
+      "The room splits",
+      "Active-active, last-write-wins",
+      ["all votes kept", [11, 3, 0]],
+      {
+        ...{ lostWrites: 14, staleReads: 11, conflicts: 1 },
+        cause: "South wrote later, so last write wins kept South’s page.",
+        lostBy: lostBy(
+          ["tokyo", 3],
+          ["montreal", 3],
+          ["london", 2],
+          ["beijing", 2],
+          ["almaty", 2],
+          ["istanbul", 1],
+          ["helsinki", 1],
+        ),
+        merges: {
+          ...{ cast: 23, lww: 9, crdt: 23, siblings: [14, 9] },
+          bySide: [
+            { name: "North", cast: 14, kept: 0 },
+            { name: "South", cast: 9, kept: 9 },
+          ],
+        },
       },
-    }),
+    ),
     played("same-with-a-crdt", "The same, with a CRDT", "Active-active, CRDT", ["half lost", [9, 5, 0]], {
       staleReads: 11,
       merges: {

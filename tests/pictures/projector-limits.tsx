@@ -1,0 +1,77 @@
+import type { ReactNode } from "react";
+import { ReportSheet } from "@/app/_report/report-sheet";
+import { ScreenView } from "@/app/_screen/screen-view";
+import type { ActPicture, LessonPicture } from "@/lib/protocol/lab/lesson";
+import { aLab, aLesson, aPod, aResult, aSite, fourteen } from "./a-lab";
+import { aReport } from "./report-states";
+import { site } from "./seat-fixtures";
+import { takeawayActs } from "./takeaway-states";
+
+/** Everything that a teacher writes and the projector or the report shows. */
+export type TeacherTexts = {
+  readonly name: string;
+  readonly title: string;
+  readonly ask: string;
+  readonly answers: string[];
+  readonly whyNot: string;
+  readonly task: string;
+  readonly term: string;
+  readonly definition: string;
+};
+
+const failover = aResult({
+  downMs: 4200,
+  phases: { noticedMs: 3100, decidedMs: 400, savedMs: 700 },
+  lostWrites: 14,
+  lostBy: fourteen.map((site) => ({ site, count: 1 })),
+  cause: "Mumbai had not replicated them",
+  truth: 1,
+});
+
+/** Each page that shows a teacher's text, drawn with these texts. */
+export function pagesWith(texts: TeacherTexts): Readonly<Record<string, ReactNode>> {
+  const { name, title, ask, answers, whyNot } = texts;
+  const question = { ask, answers, soon: "In a moment we crash the primary." };
+  const written = {
+    title,
+    expected: [12, 14, 3, 11],
+    whyNot: [whyNot, "", whyNot, whyNot],
+    takeaway: { term: texts.term, text: texts.definition },
+  };
+  const pods = [aPod(fourteen.map((id, i) => aSite(id, { role: i === 0 ? "primary" : "replica" })))];
+  const screen = (lesson: LessonPicture) => (
+    <ScreenView
+      lab={aLab({ title: name, lesson: { ...lesson, name }, pods })}
+      server="connected"
+      origin="http://192.168.100.200:3000"
+    />
+  );
+  const task = { do: "vote", ask: texts.task, key: "votes", by: "route" } as const;
+  const during = (now: Parameters<typeof aLesson>[1], act: Partial<ActPicture> = {}) =>
+    screen(aLesson(0, { step: "explain", question, task, ...now }, [{ ...written, ...act }]));
+  const takeaway = (kind: string) => during({ showsTakeaway: true }, { ...takeawayActs[kind], ...written });
+  const acts = aReport.acts.map((act) => ({ ...act, ...written, question, system: "PostgreSQL" }));
+  const thirtyActs = Array.from({ length: 6 }, () => acts)
+    .flat()
+    .map((act, i) => ({ ...act, id: `act-${i}` }));
+  return {
+    lobby: screen(aLesson(null)),
+    question: during({ step: "predict", answered: 12 }),
+    map: during({ step: "see" }),
+    result: during({}, { result: failover }),
+    "result without losses": during({}, { result: { ...failover, lostWrites: 0, lostBy: [] } }),
+    "result without predictions": during({}, { result: failover, expected: [0, 0, 0, 0] }),
+    "failover takeaway": takeaway("failover"),
+    "partition takeaway": takeaway("partition"),
+    "provisional takeaway": takeaway("still-down"),
+    summary: screen({ ...aLesson(null), acts: thirtyActs, isOver: true, reportToken: "abcdefghijkl" }),
+    report: (
+      <ReportSheet
+        report={{ ...aReport, title: "", lesson: name, acts }}
+        mine={site("tokyo")}
+        onMine={() => undefined}
+        actions={null}
+      />
+    ),
+  };
+}

@@ -1,0 +1,45 @@
+import { ScreenView } from "@/app/_screen/screen-view";
+import { takeawayFor } from "@/lib/glossary/glossary";
+import type { ActPicture } from "@/lib/protocol/lab/lesson";
+import { aLab, aLesson, aResult, fourteen } from "./a-lab";
+import type { PageState } from "./state";
+
+const gone = fourteen.slice(0, 1);
+const sides = (canSouthSave: boolean) => [
+  { name: "North", sites: fourteen.slice(0, 3), canSave: true },
+  { name: "South", sites: fourteen.slice(3, 5), canSave: canSouthSave },
+];
+
+/** One act for each layout of the takeaway screen. */
+export const takeawayActs: Readonly<Record<string, Partial<ActPicture>>> = {
+  failover: { result: aResult({ gone, leaderChanges: 1, downMs: 4200, lostWrites: 3 }) },
+  "still-down": { result: aResult({ gone, missing: gone, downMs: 31_000, isStillDown: true }) },
+  partition: {
+    takeaway: takeawayFor("quorum"),
+    asks: "sidesThatSaved",
+    result: aResult({ sides: sides(false), refused: 40, worstMs: 17_000 }),
+  },
+  merge: {
+    takeaway: takeawayFor("lww"),
+    result: aResult({ sides: sides(true), lostWrites: 14, staleReads: 11 }),
+  },
+  "stale-reads": {
+    takeaway: takeawayFor("stale-read"),
+    asks: "staleShare",
+    result: aResult({ staleReads: 18, reads: 240 }),
+  },
+  exercise: { takeaway: takeawayFor("crdt"), does: "merge" },
+  "no-result": {},
+};
+
+export const takeawayStates = Object.entries(takeawayActs).map(([name, act]): PageState => {
+  const lesson = aLesson(1, { step: "explain", showsTakeaway: true, solved: 9 }, [
+    {},
+    { does: "vote", takeaway: takeawayFor("async-replication"), ...act },
+  ]);
+  return {
+    name: `screen-takeaway-${name}`,
+    on: ["wall", "phone"],
+    draw: () => <ScreenView lab={aLab({ lesson })} server="connected" origin="http://lab.example.edu" />,
+  };
+});
