@@ -7,6 +7,7 @@ import { rulesAbout, ruleWords } from "@/lib/merge/rules/app";
 import { ruleFacts } from "@/lib/merge/rules/facts";
 import type { Cluster, MergeRule } from "@/lib/protocol/cluster";
 import type { Seat } from "@/lib/session/view-model";
+import { WithTerms } from "../_glossary/term";
 import { shortValue } from "../_kit/format";
 import { Section } from "../_kit/section";
 import { inWords } from "../_site/in-words";
@@ -46,7 +47,11 @@ export function ConflictsCard({
   return (
     <Section
       title={keepsAll ? "Conflicts to settle" : "Conflicts"}
-      aside={<p className="text-caption text-muted">{ruleFacts[merge].name}</p>}
+      aside={
+        <p className="text-caption text-muted">
+          <WithTerms text={ruleFacts[merge].name} />
+        </p>
+      }
     >
       {keepsAll && open.length === 0 && (
         <p className="text-muted">

@@ -82,13 +82,13 @@ export function Headline({
   size = "auto",
   className,
   isOwn = false,
-  code,
+  markup,
 }: {
   readonly children: string;
   /** The teacher's words, in the lesson's language. */
   readonly isOwn?: boolean;
-  /** A lab code that follows the text, and that browsers must not translate. */
-  readonly code?: string;
+  /** The same text with inline elements. The plain text still sets the size. */
+  readonly markup?: ReactNode;
   /** `column`: beside a page that needs the room. */
   readonly size?: "auto" | "huge" | "column" | "lines";
   readonly className?: string;
@@ -103,8 +103,7 @@ export function Headline({
         className ?? (children.length > longChars ? "mt-[2dvh]" : "mt-[min(3.25rem,5dvh)]"),
       )}
     >
-      {children}
-      {code !== undefined && <span translate="no"> {code}</span>}
+      {markup ?? children}
     </h1>
   );
 }

@@ -1,3 +1,4 @@
+import type { ActPicture } from "@/lib/protocol/lab/lesson";
 import type { LostWrite } from "@/lib/protocol/lab/seat";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { type TwiceBooked, twiceBooked } from "./tasks/booked";
@@ -12,6 +13,7 @@ export type Scene =
   | "frozen"
   | "lobby"
   | "question"
+  | "takeaway"
   | "lesson-over"
   | "booked-twice"
   | "lost"
@@ -26,6 +28,8 @@ export type Seen = ReadonlySet<string>;
  * from it.
  */
 export function sceneOf(view: RunningSeat, seen: Seen): Scene {
+  // The student whose city the act crashed needs the takeaway too.
+  if (actInTakeaway(view) !== undefined) return "takeaway";
   if (view.part === "site" && view.state === "crashed") return "down";
   if (view.part === "site" && view.state === "paused") return "paused";
   if (view.lab.frozen) return "frozen";
@@ -39,6 +43,13 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   if (view.offline !== null || !isCalm(view)) return "task";
   if (unseenTwice(view, seen) !== null) return "booked-twice";
   return shownLosses(view, seen).length > 0 ? "lost" : "task";
+}
+
+/** The act whose takeaway the class is reading, unless this student must first reconnect or catch up. */
+export function actInTakeaway({ picture, act, offline, missedAct }: RunningSeat): ActPicture | undefined {
+  if (!picture?.lesson?.act?.showsTakeaway || act?.prompt || offline !== null || missedAct !== null)
+    return undefined;
+  return picture.lesson.acts.find(({ id, takeaway }) => id === act?.id && takeaway !== undefined);
 }
 
 /** Losses that the student has not been shown. */

@@ -20,6 +20,7 @@ import { usePreload } from "./use-preload";
 /** Nothing can be lost before the first write is saved, and a phone should get there soon. */
 const LostScene = later(async () => (await import("./preloaded-views")).LostScene);
 const MissedActScene = later(async () => (await import("./preloaded-views")).MissedActScene);
+const TakeawayScene = later(async () => (await import("./preloaded-views")).TakeawayScene);
 /** Only a class that writes a merge loads what tries one. */
 const MergeScene = later(async () => (await import("./merge-scene")).MergeScene);
 
@@ -77,6 +78,8 @@ export function SeatNow({
     case "paused":
     case "frozen":
       return <StandsStill city={view.city} all={scene === "frozen"} footer={footer} />;
+    case "takeaway":
+      return <TakeawayScene view={view} nameOf={nameOf} footer={footer} />;
     case "lobby":
       return <Lobby view={view} />;
     case "lesson-over":

@@ -77,7 +77,13 @@ function Joining({ code, trouble = null }: { readonly code: string; readonly tro
       header={<Wordmark className="text-words" />}
       top={
         <>
-          <Headline code={code}>Joining</Headline>
+          <Headline
+            markup={
+              <>
+                Joining <span translate="no">{code}</span>
+              </>
+            }
+          >{`Joining ${code}`}</Headline>
           <Say>{trouble?.message ?? "You are about to become a city. This takes a few seconds."}</Say>
         </>
       }
@@ -148,14 +154,13 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
   }, [isDown]);
   const nameOf = namesOfClass(view.picture);
   const hasDetails = details.isOpen && view.part !== "waiting";
-  const asks = (view.act?.step === "predict" && view.act.question !== null) || view.act?.prompt != null;
-  const wasAsked = useRef(asks);
+  const request = requestOf(view);
+  const lastRequest = useRef(request);
   const { close } = details;
   useEffect(() => {
-    // A new question or request must not stay hidden behind Details.
-    if (asks && !wasAsked.current && hasDetails) close();
-    wasAsked.current = asks;
-  }, [asks, hasDetails, close]);
+    if (request !== null && request !== lastRequest.current && hasDetails) close();
+    lastRequest.current = request;
+  }, [request, hasDetails, close]);
   return (
     <>
       {hasDetails && view.part === "site" && (
@@ -175,6 +180,12 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
       </div>
     </>
   );
+}
+
+/** What needs the student's attention, and so must not appear behind Details. */
+function requestOf({ act, picture }: RunningSeat): string | null {
+  if (act?.step === "predict" && act.question !== null) return "question";
+  return act?.prompt ?? (picture?.lesson?.act?.showsTakeaway ? "takeaway" : null);
 }
 
 type Details = {

@@ -1,9 +1,10 @@
 import type { EngineSnapshot } from "@/lib/engine/types";
 import { noFaults } from "@/lib/protocol/faults";
 import type { LabCode, OpId, PodId, SiteId } from "@/lib/protocol/ids";
-import type { ActTask, LessonPicture, SidePicture } from "@/lib/protocol/lab/lesson";
+import type { ActPicture, ActTask, LessonPicture, SidePicture } from "@/lib/protocol/lab/lesson";
 import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
 import type { LossReason, LostWrite } from "@/lib/protocol/lab/seat";
+import type { SeatPicture } from "@/lib/protocol/lab/seat-picture";
 import type { Operation } from "@/lib/protocol/operation";
 import type { View } from "@/lib/protocol/view";
 import { cities } from "@/lib/scenario/cities";
@@ -123,6 +124,22 @@ export function act(more: Partial<SeatAct> = {}): SeatAct {
     side: null,
     prompt: null,
     ...more,
+  };
+}
+
+/** A lab whose teacher has moved on to this act's takeaway. */
+export function showingTakeaway(finished: ActPicture): SeatPicture {
+  const current = {
+    id: finished.id,
+    step: "explain",
+    showsTakeaway: true,
+    task: vote,
+    question: null,
+    isForming: false,
+  } as const;
+  return {
+    ...lab([pod("postgres-async", "mumbai")]),
+    lesson: { name: "Failover", minutes: 8, acts: [finished], act: current, isOver: false },
   };
 }
 

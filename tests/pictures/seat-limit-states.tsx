@@ -10,6 +10,7 @@ import {
   lost,
   op,
   pod,
+  showingTakeaway,
   sides,
   siteSeat,
   stillSeat,
@@ -81,6 +82,11 @@ function viewsAtLimit(sample: string): Record<string, RunningSeat> {
     "cart-partitioned": siteSeat("nairobi", partitioned, doing("cart")),
     wrong: siteSeat("nairobi", explained, { act: wrong }),
     "wrong-as-primary": siteSeat("mumbai", explained, { act: wrong }),
+    takeaway: siteSeat("nairobi", healthy, {
+      act: wrong,
+      picture: showingTakeaway({ ...finished, takeaway: { term: title, text } }),
+      lost: [lost(1, { kind: "stranded" })],
+    }),
     missed: siteSeat("nairobi", healthy, {
       missedAct: {
         pod: cluster.id,

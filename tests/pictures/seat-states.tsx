@@ -3,6 +3,7 @@ import { CustomerDetails } from "@/app/_seat/details/customer-details";
 import { Details } from "@/app/_seat/details/details";
 import { SeatNow } from "@/app/_seat/seat-now";
 import { namesOfClass } from "@/app/_site/names";
+import { takeawayFor } from "@/lib/glossary/glossary";
 import type { SidePicture } from "@/lib/protocol/lab/lesson";
 import type { LossReason } from "@/lib/protocol/lab/seat";
 import type { OpLine, RunningSeat, SiteSeat } from "@/lib/session/view-model";
@@ -15,6 +16,7 @@ import {
   lost,
   op,
   pod,
+  showingTakeaway,
   sides,
   site,
   siteSeat,
@@ -168,6 +170,25 @@ export const seatStates: readonly PageState[] = [
   now(
     "was-wrong-and-leads",
     siteSeat("mumbai", told, { act: act({ step: "explain", question, answer: 0 }) }),
+  ),
+  now(
+    "takeaway",
+    siteSeat("nairobi", whole, {
+      act: act({ step: "explain" }),
+      picture: showingTakeaway({
+        id: "a",
+        title: "The primary fails",
+        minutes: 8,
+        system: "PostgreSQL",
+        does: "vote",
+        asks: "lostShare",
+        shows: "failover",
+        expected: [8, 4, 2],
+        result: aResult({ lostWrites: 3, downMs: 4_200, leaderChanges: 1 }),
+        takeaway: takeawayFor("async-replication"),
+      }),
+      lost: [lost(1, { kind: "not-copied", leader: site("mumbai"), by: site("london") })],
+    }),
   ),
   now("you-lead", siteSeat("mumbai", whole, { act: act(), ops: [op(1, aVote, "mumbai")] })),
   now(

@@ -3,6 +3,7 @@ import { ruleFacts } from "@/lib/merge/rules/facts";
 import type { SeatPod } from "@/lib/protocol/lab/seat-picture";
 import { voiceOf } from "@/lib/scenario/presets/voices";
 import type { RunningSeat } from "@/lib/session/view-model";
+import { WithTerms } from "../../_glossary/term";
 import { later } from "../../_kit/later";
 import type { SiteState } from "../../_site/site-state";
 import { Me } from "../me";
@@ -37,7 +38,7 @@ export function DetailsHead({
 export function DetailsTitle({ children }: { readonly children: string }) {
   return (
     <h1 className="mt-3 text-[min(1.875rem,7.6vw)] leading-tight font-[650] tracking-[-0.04em] wide:text-[2.875rem] wide:tracking-[-0.045em]">
-      {children}
+      <WithTerms text={children} />
     </h1>
   );
 }

@@ -4,6 +4,7 @@ import { useState } from "react";
 import type { Cluster, MergeRule } from "@/lib/protocol/cluster";
 import { isLearner } from "@/lib/protocol/deciders";
 import type { Seat, SiteSeat } from "@/lib/session/view-model";
+import { WithTerms } from "../../_glossary/term";
 import { Button } from "../../_kit/button";
 import { Choice } from "../../_kit/choice";
 import { download } from "../../_kit/download";
@@ -117,12 +118,12 @@ function Notices({ seat, onRejoin }: { readonly seat: SiteSeat; readonly onRejoi
     <div role="status" className="mt-3 space-y-2 empty:hidden">
       {seat.engine.diverged !== null && (
         <Notice look="wrong" title={`${seat.city} stays out of replication`}>
-          {seat.engine.diverged} <Rejoin onRejoin={onRejoin} />
+          <WithTerms text={seat.engine.diverged} /> <Rejoin onRejoin={onRejoin} />
         </Notice>
       )}
       {seat.engine.degraded !== null && seat.engine.role === "primary" && (
         <Notice look="warn" title="Writes are acknowledged without any replica">
-          {seat.engine.degraded}
+          <WithTerms text={seat.engine.degraded} />
         </Notice>
       )}
       {asleep && seat.state === "running" && (

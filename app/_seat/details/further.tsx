@@ -2,6 +2,7 @@
 import type { EngineSnapshot } from "@/lib/engine/types";
 import type { LinkInfo } from "@/lib/net/link";
 import type { Seat, SiteSeat } from "@/lib/session/view-model";
+import { WithTerms } from "../../_glossary/term";
 import { OperationForm } from "../../_keys/operation-form";
 import { OperationLog, OperationResult } from "../../_keys/operation-log";
 import { seconds } from "../../_kit/format";
@@ -89,15 +90,21 @@ function Facts({ view, nameOf }: { readonly view: SiteSeat; readonly nameOf: Nam
       <dl className="grid grid-cols-2 gap-x-6 gap-y-2 text-label sm:grid-cols-4">
         {facts.map(([name, value]) => (
           <div key={name} className="min-w-0">
-            <dt className="text-caption text-muted">{name}</dt>
+            <dt className="text-caption text-muted">
+              <WithTerms text={name} />
+            </dt>
             <dd className="truncate font-medium">{value}</dd>
           </div>
         ))}
       </dl>
       <p className="mt-3 text-label">
-        {view.cannotWrite === null
-          ? "Writes are taken here now."
-          : `You cannot write now. ${view.cannotWrite}`}
+        <WithTerms
+          text={
+            view.cannotWrite === null
+              ? "This city is accepting writes."
+              : `You cannot write right now. ${view.cannotWrite}`
+          }
+        />
       </p>
       <VersionsKept versions={engine.versions} nameOf={nameOf} />
     </FoldedSection>

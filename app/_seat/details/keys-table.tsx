@@ -1,6 +1,7 @@
 "use client";
 import { useMemo, useState } from "react";
 import type { EngineSnapshot, KeyState } from "@/lib/engine/types";
+import { WithTerms } from "../../_glossary/term";
 import { Section } from "../../_kit/section";
 import { siblingsOf } from "../../_merge/siblings";
 import { inWords } from "../../_site/in-words";
@@ -73,7 +74,9 @@ function Value({ state, nameOf }: { readonly state: KeyState; readonly nameOf: N
   if (siblings === null) return <span translate="no">{valueWords(state.value, nameOf)}</span>;
   return (
     <>
-      <span className="font-normal text-muted">{siblings.length} side by side</span>
+      <span className="font-normal text-muted">
+        <WithTerms text={`${siblings.length} siblings`} />
+      </span>
       <ul translate="no">
         {siblings.map((value, i) => (
           <li key={state.beside?.[i] ?? i} className="border-l-2 border-outline pl-2">

@@ -6,6 +6,7 @@ import type { Receipt } from "@/lib/merge/receipts";
 import { ruleFacts } from "@/lib/merge/rules/facts";
 import { type MergeRule, mergeRules } from "@/lib/protocol/cluster";
 import { valuesIn } from "@/lib/protocol/siblings";
+import { WithTerms } from "../../_glossary/term";
 import { cx } from "../../_kit/cx";
 import { Section } from "../../_kit/section";
 import { inWords } from "../../_site/in-words";
@@ -164,7 +165,7 @@ function RuleRow({
         </summary>
         <div className="pb-3 text-note text-muted">
           <p>
-            {ruleFacts[rule].how}{" "}
+            <WithTerms text={`${ruleFacts[rule].name}. ${ruleFacts[rule].how}`} />{" "}
             {lost.length === 0
               ? "Nothing was lost here."
               : `${lost.length} lost without anybody deciding it.`}

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import type { LostWrite, MissedAct } from "@/lib/protocol/lab/seat";
 import type { RunningSeat } from "@/lib/session/view-model";
+import { WithTerms } from "../../_glossary/term";
 import { OwnWords } from "../../_kit/own-words";
 import { counted, unitOfTask } from "../../_screen/words";
 import type { NameOf } from "../../_site/names";
@@ -29,7 +30,7 @@ export function LostScene({
   readonly footer: ReactNode;
   readonly onGoOn: () => void;
   /** Shows the same writes under every merge rule. */
-  readonly onCompare: () => void;
+  readonly onCompare?: () => void;
 }) {
   const [newest] = losses;
   if (newest === undefined) return null;
@@ -47,7 +48,7 @@ export function LostScene({
   // In an act the projector shows the total, so the phone does too, even if it has shown some of them before.
   const count = view.act === null ? losses.length : view.lostCount;
   const comparison = comparisonOf(view, newest.what.key, view.act === null);
-  const canCompare = view.part === "site" && view.engine.merges.crdt !== undefined;
+  const canCompare = onCompare !== undefined && view.part === "site" && view.engine.merges.crdt !== undefined;
   return (
     <Frame
       header={<Me city={view.city} mark={markOf(view)} />}
@@ -60,10 +61,14 @@ export function LostScene({
       }
       middle={
         <Receipt title={title} picture={picture}>
-          {text}
-          {others > 0 && ` ${others} more went the same way.`}
-          {isOneTotal && " With a row per vote none is lost."}
-          {comparison !== null && ` ${comparison}`}
+          {[
+            text,
+            others > 0 && `${others} more ${others === 1 ? "was" : "were"} lost the same way.`,
+            isOneTotal && "Storing each vote in its own row would have kept them all.",
+            comparison,
+          ]
+            .filter(Boolean)
+            .join(" ")}
         </Receipt>
       }
       footer={footer}
@@ -128,7 +133,7 @@ function Receipt({
 }: {
   readonly title: string;
   readonly picture: ReactNode;
-  readonly children: ReactNode;
+  readonly children: string;
 }) {
   return (
     <div
@@ -145,7 +150,9 @@ function Receipt({
           {title}
         </h2>
         {picture}
-        <p className="mt-3.5 border-t border-line pt-3.5 text-lg leading-[1.4]">{children}</p>
+        <p className="mt-3.5 border-t border-line pt-3.5 text-lg leading-[1.4]">
+          <WithTerms text={children} />
+        </p>
         <svg
           viewBox="0 0 350 22"
           preserveAspectRatio="none"
