@@ -1,12 +1,12 @@
 "use client";
 import { type ReactNode, useEffect, useMemo, useState } from "react";
+import type { Act } from "@/lib/lesson/schema";
 import type { SoloCommand } from "@/lib/tools/solo/desk";
 import type { Replay } from "@/lib/tools/solo/recorded-run";
 import type { Script } from "@/lib/tools/solo/scripts";
 import { stripMs } from "@/lib/tools/solo/time";
 import { OwnWords } from "../_kit/own-words";
 import { useWide } from "../_kit/use-size";
-import { Wordmark } from "../_kit/wordmark";
 import { CitiesAloud } from "../_map/marks";
 import { mapOf } from "../_map/of-lab";
 import { WorldMap } from "../_map/world-map";
@@ -30,6 +30,7 @@ export function Recording({
   cutLine,
   run,
   title,
+  takeaway,
   others,
   onPlay,
 }: {
@@ -37,6 +38,7 @@ export function Recording({
   readonly cutLine: number | null;
   readonly run: OpenFile["run"];
   readonly title: string;
+  readonly takeaway: Act["takeaway"];
   /** The way to other recordings. */
   readonly others: ReactNode;
   /** Somebody wants to go on with what was done, under another system. */
@@ -100,9 +102,8 @@ export function Recording({
     "inline-flex min-h-11 items-center whitespace-nowrap rounded-[0.875rem] px-4 text-base font-city max-sm:px-2.5";
   const quiet = `${bar} bg-surface inset-ring-[1.5px] inset-ring-outline`;
   return (
-    <main className="board flex h-dvh min-h-[34rem] flex-col bg-canvas">
+    <main className="board flex min-h-page flex-col bg-canvas">
       <header className="relative flex flex-wrap items-center gap-x-5 gap-y-2 px-6 pt-4 lg:py-3 max-lg:px-4">
-        <Wordmark />
         <h1 className="font-strong">
           <OwnWords>{title}</OwnWords>
         </h1>
@@ -125,12 +126,25 @@ export function Recording({
           />
         </div>
       </header>
-      <div className="relative min-h-0 flex-1 text-says max-sm:text-words">
-        <WorldMap {...facts} room={isWide ? room : onPhone} mark={0.68} />
+      {takeaway !== undefined && <Takeaway term={takeaway.term} text={takeaway.text} />}
+      <div className="relative min-h-60 flex-1 text-says max-sm:text-words">
+        <div className="absolute inset-0">
+          <WorldMap {...facts} room={isWide ? room : onPhone} mark={0.68} />
+        </div>
         <OutageCard outage={picture.outage} atMs={atMs} />
       </div>
       <TimeBar desk={{ do: perform }} state={state} nameOf={nameOf} onWhy={askWhy} isRecorded />
       <CitiesAloud cities={facts.cities} />
     </main>
+  );
+}
+
+function Takeaway({ term, text }: NonNullable<Act["takeaway"]>) {
+  return (
+    <section aria-label="Takeaway" className="px-6 pb-2 wrap-anywhere max-lg:px-4 max-lg:pt-2 lg:text-words">
+      <OwnWords>
+        <b className="font-strong">{term}:</b> {text}
+      </OwnWords>
+    </section>
   );
 }

@@ -1,6 +1,7 @@
 "use client";
 import { useEffect, useState } from "react";
 import type { Result } from "@/lib/kernel/result";
+import type { Act } from "@/lib/lesson/schema";
 import type { Script } from "@/lib/tools/solo/scripts";
 import { Button } from "../_kit/button";
 import { later } from "../_kit/later";
@@ -16,6 +17,7 @@ const SoloPage = later(async () => (await import("../_solo/solo-page")).SoloPage
 /** Something recorded that can be fetched. */
 export type Tape = {
   readonly name: string;
+  readonly takeaway?: Act["takeaway"];
   readonly read: () => Promise<Result<Blob, string>>;
 };
 
@@ -91,7 +93,11 @@ export function Recordings({
   return (
     <Recording
       key={chosen}
-      {...{ replay: shown.replay, cutLine: shown.cutLine, run, title }}
+      replay={shown.replay}
+      cutLine={shown.cutLine}
+      run={run}
+      title={title}
+      takeaway={tapes[chosen]?.takeaway}
       onPlay={setPlayed}
       others={
         <>

@@ -10,10 +10,22 @@ import { pageAt } from "../_kit/pages";
 import type { ActAsked } from "./lesson-worker";
 import { Recordings } from "./recordings";
 
-/** A bundled lesson, by its name, for whoever prepares one alone. */
-export function NamedRehearsal({ lesson: id }: { readonly lesson: string }) {
+/** Rehearses a bundled lesson from the act with this id, or from the start if there is no such act. */
+export function NamedRehearsal({
+  lesson: id,
+  act,
+}: {
+  readonly lesson: string;
+  readonly act: string | null;
+}) {
   const lesson = useMemo(() => lessonNamed(id), [id]);
-  if (lesson !== null) return <Rehearsal lesson={lesson} onClose={() => location.assign(pageAt("solo"))} />;
+  if (lesson !== null) {
+    const first = Math.max(
+      0,
+      lesson.acts.findIndex((each) => each.id === act),
+    );
+    return <Rehearsal lesson={lesson} first={first} onClose={() => location.assign(pageAt("solo"))} />;
+  }
   return (
     <MessagePage
       title="There is no such lesson"
@@ -42,12 +54,17 @@ export function Rehearsal({
   readonly onClose: () => void;
 }) {
   const tapes = useMemo(
-    () => lesson.acts.map(({ title }, act) => ({ name: title, read: () => play({ lesson, act }) })),
+    () =>
+      lesson.acts.map(({ title, takeaway }, act) => ({
+        name: title,
+        takeaway,
+        read: () => play({ lesson, act }),
+      })),
     [lesson],
   );
   return (
     <LessonLanguage lang={languageOf(lesson)}>
-      <Recordings title={lesson.name} {...{ tapes, first, back, onClose }} />
+      <Recordings title={lesson.name} tapes={tapes} first={first} back={back} onClose={onClose} />
     </LessonLanguage>
   );
 }

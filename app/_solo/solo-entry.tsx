@@ -18,7 +18,13 @@ const Rehearsal = later(async () => (await import("../_replay/rehearsal")).Named
 function wanted(search: string) {
   const asked = new URLSearchParams(trimLink(search));
   const [scenario, lesson] = [asked.get("scenario"), asked.get("lesson")];
-  return { scenario, lesson, isRun: lesson === null && scenario !== "", isEmbedded: asked.has("embed") };
+  return {
+    scenario,
+    lesson,
+    act: asked.get("act"),
+    isRun: lesson === null && scenario !== "",
+    isEmbedded: asked.has("embed"),
+  };
 }
 
 // Starts the simulator's Worker early: it loads while the page does.
@@ -39,8 +45,8 @@ export function SoloEntry({ first }: { readonly first: SoloState | null }) {
     () => null,
   );
   if (search === null) return <Waking />;
-  const { scenario, lesson, isRun, isEmbedded } = wanted(search);
-  if (lesson !== null) return <Rehearsal lesson={lesson} />;
+  const { scenario, lesson, act, isRun, isEmbedded } = wanted(search);
+  if (lesson !== null) return <Rehearsal lesson={lesson} act={act} />;
   if (!isRun) return <Stories />;
   return <OneRun scenario={scenario} isEmbedded={isEmbedded} first={first} />;
 }
