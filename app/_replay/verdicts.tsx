@@ -1,7 +1,6 @@
 import { Fragment } from "react";
 import type { Judged } from "@/lib/tools/solo/replay";
 import { Button } from "../_kit/button";
-import { Wordmark } from "../_kit/wordmark";
 import { meanings, verdictWords } from "../_solo/checks";
 
 const asked: Readonly<Record<Judged["check"], string>> = {
@@ -27,11 +26,10 @@ export function Verdicts({
   const others = lines.filter(({ verdict }) => verdict !== "violated");
   return (
     <main className="mx-auto max-w-5xl px-5 py-6">
-      <header className="flex items-center justify-between gap-4">
-        <Wordmark />
+      <header className="flex flex-wrap items-center justify-between gap-4">
+        <h1 className="font-strong text-headline max-lg:text-title">{headlineOf(lines)}</h1>
         <Button onClick={onClose}>Another file</Button>
       </header>
-      <h1 className="mt-6 font-strong text-headline max-lg:text-title">{headlineOf(lines)}</h1>
       <CutNote line={cutLine} />
       <List lines={broken} />
       {broken.length === 0 ? (

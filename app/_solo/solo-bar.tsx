@@ -8,8 +8,9 @@ import type { SoloState } from "@/lib/tools/solo/desk";
 import type { Script } from "@/lib/tools/solo/scripts";
 import { groupsOf } from "../_console/instrument";
 import { copyText } from "../_kit/clipboard";
+import { cx } from "../_kit/cx";
 import { download } from "../_kit/download";
-import { pageAt } from "../_kit/pages";
+import { isSingleFile, pageAt } from "../_kit/pages";
 import { Wordmark } from "../_kit/wordmark";
 import type { CutLine } from "../_map/cut-line";
 import type { Desk } from "./desk";
@@ -21,8 +22,9 @@ import { calmAfterMs, WhatIfButton } from "./what-if-button";
 const button =
   "inline-flex min-h-11 items-center whitespace-nowrap rounded-[0.875rem] px-4 text-base font-city max-sm:px-2.5";
 const plain = `${button} bg-surface inset-ring-[1.5px] inset-ring-outline`;
-/** On a phone it comes beside the lab's name: a row of its own would push the map away under the finger. */
-const comesAndGoes = "max-sm:absolute max-sm:top-0.5 max-sm:right-4";
+/** On a phone it sits beside the hint: a row of its own would push the map away under the finger. */
+const comesAndGoes =
+  "max-sm:absolute max-sm:right-4 max-sm:bottom-3 max-sm:w-24 max-sm:justify-center max-sm:text-note max-sm:leading-tight max-sm:whitespace-normal";
 /** As wide with one system as with all that come later, or the map would jump. On a phone it has a row of its own. */
 const systems = `${button} w-72 max-sm:w-full bg-surface inset-ring-[1.5px] inset-ring-outline`;
 
@@ -61,9 +63,9 @@ export function SoloBar({
   const down = pod.sites.filter(({ status }) => status === "dead").map(({ id }) => id);
   const repairs = repairsOf({ faults: pod.faults, isWhole: state.isWhole, down });
   return (
-    <header className="relative flex flex-wrap items-center gap-x-7 gap-y-2 px-6 pt-4 lg:py-3 max-lg:px-4 max-sm:gap-x-3">
+    <header className="relative flex flex-wrap items-center gap-x-7 gap-y-2 px-6 pt-2 lg:py-3 max-lg:px-4 max-sm:gap-x-3">
       <h1 className="sr-only">Try it alone</h1>
-      <Wordmark />
+      {isSingleFile && <Wordmark />}
       {onBack !== null && (
         <button type="button" className={`${button} bg-sunken`} onClick={onBack}>
           Back
@@ -78,7 +80,10 @@ export function SoloBar({
       </Suspense>
       <p
         role="status"
-        className="min-w-0 flex-1 text-muted max-lg:order-last max-lg:basis-full max-sm:line-clamp-3 max-sm:h-[3lh] lg:-my-2 lg:line-clamp-3 lg:leading-[1.15]"
+        className={cx(
+          "min-w-0 flex-1 text-muted max-lg:order-last max-lg:basis-full max-sm:line-clamp-4 max-sm:h-[4lh] max-sm:text-note max-sm:leading-tight lg:-my-2 lg:line-clamp-3 lg:leading-[1.15]",
+          (line !== null || repairs.length > 0) && "max-sm:pr-26",
+        )}
       >
         {failed ?? hintOf(pod, line)}{" "}
         {state.deeds.length === 0 && (

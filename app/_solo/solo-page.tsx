@@ -152,7 +152,7 @@ function Table({
   }
   const insideSite = pod.sites.find(({ id }) => id === inside);
   return (
-    <main className="board flex h-dvh min-h-[34rem] flex-col bg-canvas">
+    <main className="board flex h-page min-h-[34rem] flex-col bg-canvas">
       {!isEmbedded && (
         <SoloBar
           {...{ desk, state, failed, line, perform, onBack }}

@@ -1,13 +1,11 @@
 import { pageAt } from "../_kit/pages";
-import { Wordmark } from "../_kit/wordmark";
 import { StoryGroups } from "../_news/story-groups";
 
 /** Every scenario that ships with the lab, by the sentence that says what happens in it. */
 export function Stories() {
   return (
     <main className="mx-auto max-w-[90rem] px-10 py-6 max-lg:px-5">
-      <Wordmark />
-      <h1 className="mt-6 mb-5 font-strong text-headline max-lg:text-title">What can go wrong</h1>
+      <h1 className="mb-5 font-strong text-headline max-lg:text-title">What can go wrong</h1>
       {pageAt("news") !== "" && (
         <p className="-mt-3 mb-5">
           <a href={pageAt("news")} className="underline underline-offset-4">

@@ -51,7 +51,7 @@ export function WhatIf({
   const quiet =
     "min-h-11 shrink-0 rounded-[0.875rem] bg-surface px-4 font-city inset-ring-[1.5px] inset-ring-outline";
   return (
-    <main className="board mx-auto min-h-dvh w-full max-w-[86rem] px-10 py-7 max-lg:px-4">
+    <main className="board mx-auto min-h-page w-full max-w-[86rem] px-10 py-7 max-lg:px-4">
       <header className="flex items-start justify-between gap-6 max-lg:flex-col max-lg:gap-3">
         <h1
           className="min-h-[2em] max-w-[26em] font-strong text-headline text-balance max-lg:text-title"

@@ -98,7 +98,7 @@ export function Why({
     pan(middle - half, middle + half);
   }
   return (
-    <main className="mx-auto min-h-dvh w-full max-w-[120rem] px-8 py-6 max-lg:px-4">
+    <main className="mx-auto min-h-page w-full max-w-[120rem] px-8 py-6 max-lg:px-4">
       <header className="flex flex-wrap items-start justify-between gap-x-6 gap-y-3">
         <h1
           className="min-h-[2em] font-strong text-headline max-lg:text-title min-[112rem]:text-[3.5rem]"
