@@ -7,7 +7,7 @@ import { seconds } from "../_kit/format";
 import { quotable } from "../_kit/own-words";
 import { mapOf } from "../_map/of-lab";
 import { WorldMap } from "../_map/world-map";
-import { AbleStrip } from "../_solo/able-strip";
+import { availabilityLabel, ServedStrip } from "../_solo/served-strip";
 import { changed } from "./phrase";
 import { askedMeasures, type Runs, rightIn } from "./question";
 import { botsFor } from "./sentences";
@@ -50,7 +50,8 @@ export function TrialPanel({
       {shown !== null && facts !== null && problem === null && (
         <section>
           <h2 className="mb-3.5 text-lead font-strong tracking-[-0.03em]">What they see</h2>
-          <AbleStrip able={shown.able} sites={shown.sites} className="h-11.5 w-full" />
+          <ServedStrip served={shown.served} className="h-11.5 w-full" />
+          <p className="mt-1 text-caption text-muted">{availabilityLabel}</p>
           <p className="mt-3 text-words text-muted">
             {shown.downMs < 100 ? (
               "Somebody can always write"

@@ -3,8 +3,8 @@ import { type ReactNode, useEffect, useMemo, useState } from "react";
 import type { Act } from "@/lib/lesson/schema";
 import type { SoloCommand } from "@/lib/tools/solo/desk";
 import type { Replay } from "@/lib/tools/solo/recorded-run";
+import { resample } from "@/lib/tools/solo/resample";
 import type { Script } from "@/lib/tools/solo/scripts";
-import { stripMs } from "@/lib/tools/solo/time";
 import { OwnWords } from "../_kit/own-words";
 import { useWide } from "../_kit/use-size";
 import { CitiesAloud } from "../_map/marks";
@@ -44,7 +44,7 @@ export function Recording({
   /** Somebody wants to go on with what was done, under another system. */
   readonly onPlay: (script: Script) => void;
 }) {
-  const { endMs, everyMs, pictures, able, deeds, mishaps } = replay;
+  const { endMs, everyMs, pictures, result, deeds, mishaps } = replay;
   const [atMs, setAtMs] = useState(0);
   const [speed, setSpeed] = useState(1);
   const [isPlaying, setPlaying] = useState(true);
@@ -64,6 +64,11 @@ export function Recording({
     [pictures],
   );
   const nameOf = useMemo(() => (id: string) => names.get(id) ?? id, [names]);
+  // The simulated runs start at the first operation, so the measured strip must start there too.
+  const measured = useMemo(
+    () => again && { ...result, served: resample(result.served, 1 - again.durationMs / endMs, 1) },
+    [again, result, endMs],
+  );
   if (picture === undefined) return null;
 
   function perform(command: SoloCommand): void {
@@ -80,8 +85,6 @@ export function Recording({
     setWhyAtMs(whenMs);
   }
   if (again !== null) {
-    // What is done again begins with the first operation, and ends with the recording.
-    const measured = { ...replay.result, able: able.slice(Math.floor((endMs - again.durationMs) / stripMs)) };
     return (
       <WhatIf
         {...{ scenario: again, mine: picture.preset, measured, nameOf }}
@@ -91,8 +94,14 @@ export function Recording({
     );
   }
   const state = {
-    ...{ atMs, headMs: endMs, isPlaying: isPlaying && !isOver, speed },
-    ...{ able, deeds, mishaps, picture },
+    atMs,
+    headMs: endMs,
+    isPlaying: isPlaying && !isOver,
+    speed,
+    served: result.served,
+    deeds,
+    mishaps,
+    picture,
   };
   if (whyAtMs !== null) {
     return <Why run={run} state={state} atMs={whyAtMs} nameOf={nameOf} onClose={() => setWhyAtMs(null)} />;

@@ -64,6 +64,10 @@ function askEach(
   /** These go before all others. */
   urgent: readonly Omit<Question, "id">[] = [],
 ): () => void {
+  if (questions.length + urgent.length === 0) {
+    const timer = setTimeout(onEnd);
+    return () => clearTimeout(timer);
+  }
   const first = [...urgent];
   const waiting = [...questions];
   const busy = new Set<Worker>();

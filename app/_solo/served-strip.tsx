@@ -1,14 +1,25 @@
+import { servedSteps } from "@/lib/tools/solo/time";
+
 const barHeight = 26;
 
-/** The share of people who are served. Black: nobody is. */
-export function ServedStrip({ served }: { readonly served: readonly number[] }) {
+export const availabilityLabel = "Write availability (share of clients served)";
+
+/** Write availability over time; a black bar means that nobody could write. A run in progress fills only a part. */
+export function ServedStrip({
+  served,
+  className = "h-6.5 w-full",
+}: {
+  readonly served: readonly number[];
+  readonly className?: string;
+}) {
   return (
     <svg
-      viewBox={`0 0 ${served.length * 4} ${barHeight}`}
+      viewBox={`0 0 ${servedSteps * 4} ${barHeight}`}
       preserveAspectRatio="none"
-      aria-hidden="true"
-      className="block h-6.5 w-full"
+      role="img"
+      className={`block ${className}`}
     >
+      <title>{availabilityLabel}</title>
       <path d={barsOf(served, isNobody)} className="fill-text" />
       <path d={barsOf(served, (share) => !isNobody(share))} className="fill-replica" />
     </svg>

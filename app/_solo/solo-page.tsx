@@ -18,11 +18,11 @@ import { CitiesAloud } from "../_map/marks";
 import { mapOf } from "../_map/of-lab";
 import { VersionsKept } from "../_merge/versions-kept";
 import { siteWords } from "../_site/site-state";
-import { AbleStrip } from "./able-strip";
 import { type Desk, openDesk, type SoloView } from "./desk";
 import { differenceOf, type SharedMoment } from "./link";
 import { OutageCard } from "./outage-card";
 import { installSoloScript } from "./scripting";
+import { ServedStrip } from "./served-strip";
 import { SoloBar } from "./solo-bar";
 import { titleOf } from "./story-title";
 import { TimeBar } from "./time-bar";
@@ -310,7 +310,7 @@ function KeptRuns({ desk, state }: { readonly desk: Desk; readonly state: SoloSt
       <p>
         <b className="font-strong">Before:</b> {systemOf(last)}, {costOf(last.result)}.
       </p>
-      <AbleStrip able={last.able} sites={last.scenario.sites.length} className="h-6 w-60" />
+      <ServedStrip served={last.served} className="h-6 w-60" />
       <p>
         <b className="font-strong">Now:</b> {costOf(state.result)}.
       </p>

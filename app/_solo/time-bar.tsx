@@ -2,16 +2,17 @@
 import { Pause, Play, SkipForward, StepBack } from "lucide-react";
 import { useRef } from "react";
 import type { SoloState } from "@/lib/tools/solo/desk";
+import { resample } from "@/lib/tools/solo/resample";
 import { speeds, stripMs } from "@/lib/tools/solo/time";
 import { cx } from "../_kit/cx";
 import { clockTime } from "../_kit/format";
 import { useDrawnWidth } from "../_kit/use-size";
 import { deedWords } from "./deed-words";
 import type { Desk } from "./desk";
+import { availabilityLabel, ServedStrip } from "./served-strip";
 
 /** A bar shows at least this much time, so that a young run is not one wide block. */
 const shortestMs = 30_000;
-const barsMost = 60;
 /** Words closer than this to the ones before them are left out; their mark stays. */
 const wordsApart = 118;
 const lostApart = 80;
@@ -19,7 +20,7 @@ const lostApart = 80;
 /** What the bar is drawn from, whether a run is under way or was recorded. */
 export type TimeState = Pick<
   SoloState,
-  "atMs" | "headMs" | "isPlaying" | "speed" | "able" | "deeds" | "mishaps" | "picture"
+  "atMs" | "headMs" | "isPlaying" | "speed" | "served" | "deeds" | "mishaps" | "picture"
 >;
 
 /** Time in one's hand: what was done above, who could write in the middle, what was lost below. */
@@ -50,7 +51,7 @@ export function TimeBar({
   return (
     <section
       aria-label="Time"
-      className="flex items-center gap-x-8 gap-y-2 border-t border-line bg-surface px-6 py-4 max-lg:flex-wrap max-lg:px-4"
+      className="flex items-center gap-x-8 gap-y-2 border-t border-line bg-surface px-6 pt-2.5 pb-1 max-lg:flex-wrap max-lg:px-4"
     >
       <div className="flex items-center gap-2">
         {!isRecorded && (
@@ -97,7 +98,10 @@ export function TimeBar({
           </button>
         )}
       </div>
-      <Strip desk={desk} state={state} nameOf={nameOf} onWhy={onWhy} lengthMs={lengthMs} />
+      <div className="min-w-64 flex-1 max-lg:order-last max-lg:basis-full">
+        <Strip desk={desk} state={state} nameOf={nameOf} onWhy={onWhy} lengthMs={lengthMs} />
+        <p className="text-caption text-muted">{availabilityLabel}</p>
+      </div>
       {then !== null && (
         <p className="ml-auto max-w-48 text-right text-balance max-lg:max-w-36">
           <b className="block text-[1.75rem] leading-tight font-strong tracking-[-0.03em] tabular-nums">
@@ -126,7 +130,7 @@ export function TimeBar({
   );
 }
 
-/** Each bar says how many cities could write, of those that can when all is well; black is nobody. */
+/** The availability strip, with faults marked above it and lost writes below. Dragging it seeks. */
 function Strip({
   desk,
   state,
@@ -138,38 +142,18 @@ function Strip({
   const width = useDrawnWidth(frame);
   const endMs = Math.max(lengthMs, state.headMs);
   const x = (ms: number) => (ms / endMs) * width;
-  const each = Math.max(1, Math.ceil(endMs / stripMs / barsMost));
-  // A recording is read at whole steps, the last of which may lie beyond its end.
-  const count = Math.ceil(Math.min(state.able.length, state.headMs / stripMs) / each);
-  const bars = Array.from({ length: count }, (_, i) =>
-    Math.min(...state.able.slice(i * each, (i + 1) * each)),
-  );
-  // Where only the leader takes writes, one city is all that ever can.
-  const most = Math.max(1, ...state.able);
-  const step = x(each * stripMs);
   return (
-    <div ref={frame} className="relative h-30 min-w-64 flex-1 max-lg:order-last max-lg:basis-full">
+    <div ref={frame} className="relative h-30">
+      <ServedStrip
+        served={resample(state.served, 0, endMs / state.headMs)}
+        className="absolute top-11.5 h-11 w-full"
+      />
       <svg
         viewBox={`0 0 ${Math.max(1, width)} 120`}
         aria-hidden="true"
         className="absolute inset-0 size-full overflow-visible"
       >
         <path d={`M0 90H${width}`} className="stroke-line" strokeWidth="1.5" />
-        {bars.map((able, i) => {
-          const height = able === 0 ? 6 : Math.max(8, (able / most) * 44);
-          const left = i * step;
-          return (
-            <rect
-              // biome-ignore lint/suspicious/noArrayIndexKey: a bar is its place in time.
-              key={i}
-              x={left}
-              y={90 - height}
-              width={Math.max(0.5, Math.min(step - 1.5, x(state.headMs) - left))}
-              height={height}
-              className={able === 0 ? "fill-text" : "fill-replica"}
-            />
-          );
-        })}
         <Marks state={state} x={x} nameOf={nameOf} />
         <path d={`M${x(state.atMs)} 26V92`} className="stroke-text" strokeWidth="4" />
         <circle cx={x(state.atMs)} cy="96" r="10" className="fill-text" />

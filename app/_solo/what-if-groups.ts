@@ -7,8 +7,8 @@ import type { Told } from "./what-if-words";
 /** Rows that stand together; without a label they need none. */
 export type RowGroup = { readonly label: string | null; readonly rows: readonly Told[] };
 
-export const likeMine = "Like yours first";
-export const byLoss = "Whoever loses least first";
+export const likeMine = "Similar systems first";
+export const byLoss = "Fewest lost writes first";
 
 /** The rows that somebody looks for, in the order that they chose; their own stays to be compared with. */
 export function grouped(
@@ -39,8 +39,8 @@ function groupsIn(rows: readonly Told[], ask: string, mine: string | null): read
   const isAlike = ({ variant }: Told) => alike.includes(variant.id);
   return [
     { label: null, rows: rows.filter(({ variant }) => variant.isMine) },
-    { label: "Like yours", rows: rows.filter((told) => isAlike(told) && !told.variant.isMine) },
-    { label: "The others", rows: rows.filter((told) => !isAlike(told) && !told.variant.isMine) },
+    { label: "Similar to yours", rows: rows.filter((told) => isAlike(told) && !told.variant.isMine) },
+    { label: "Other systems", rows: rows.filter((told) => !isAlike(told) && !told.variant.isMine) },
   ];
 }
 

@@ -1,28 +1,26 @@
 import type { ReactNode } from "react";
+import type { TermId } from "@/lib/glossary/glossary";
+import { Term } from "../_glossary/term";
 import { cx } from "../_kit/cx";
 import { seconds } from "../_kit/format";
 import { SiteMark } from "../_site/site-mark";
-import { ServedStrip } from "./served-strip";
+import { availabilityLabel, ServedStrip } from "./served-strip";
 import type { Span } from "./spans";
 import type { Variant } from "./variants";
 import type { RowGroup } from "./what-if-groups";
 import type { Told, Whose } from "./what-if-words";
 
-/**
- * Two short lines each, so that narrow columns of numbers stay narrow. A phone has room for two of them beside the
- * systems: there what is lost comes first.
- */
-const columns = [
-  { head: ["writes", "lost"], on: "sm:hidden" },
-  { head: ["longest", "wait"], on: "sm:hidden" },
-  { head: ["nobody", "could write"] },
-  { head: ["worst-off", "city waits"], on: "max-sm:hidden" },
-  { head: ["writes", "lost"], on: "max-sm:hidden" },
-  { head: ["", "conflicts"] },
-  { head: ["old", "reads"] },
-  { head: ["no", "answer"] },
-  { head: ["one write", "takes"] },
-] as const satisfies readonly { readonly head: readonly [string, string]; readonly on?: string }[];
+/** A phone shows the first three columns without scrolling. */
+const columns: readonly { readonly head: string; readonly term?: TermId }[] = [
+  { head: "Writes\nlost" },
+  { head: "Lost with\nno fault" },
+  { head: "Longest\nwait" },
+  { head: "Downtime" },
+  { head: "Conflicts", term: "write-conflict" },
+  { head: "Stale\nreads", term: "stale-read" },
+  { head: "Timeouts" },
+  { head: "Write\nlatency" },
+];
 
 export function WhatIfTable({
   groups,
@@ -38,49 +36,52 @@ export function WhatIfTable({
   readonly onOpen: (variant: Variant) => void;
 }) {
   return (
-    <div className="-mx-4 overflow-x-auto px-4">
-      <table className="mt-2 w-full border-collapse text-right tabular-nums">
-        <thead className="text-note text-muted">
-          <tr className="border-b border-line align-bottom [&>th]:p-2.5 [&>th]:font-normal [&>th]:whitespace-nowrap">
-            <th className="text-left">
-              <span className="sr-only">System</span>
-            </th>
-            <th className="relative h-13 text-left max-sm:hidden">
-              <span className="sr-only">People who can write, over time</span>
-              <Spans spans={spans} durationMs={durationMs} />
-            </th>
-            {columns.map(({ head: [first, second], ...column }) => {
-              const on = "on" in column ? column.on : "";
-              return (
-                <th key={`${second} ${on}`} className={on}>
-                  {first}
-                  <br />
-                  {second}
+    <>
+      <div className="relative -mx-4 overflow-x-auto px-4">
+        <table className="mt-1 w-full border-collapse text-right tabular-nums">
+          <thead className="text-note text-muted">
+            <tr className="border-b border-line align-bottom *:px-1.5 *:py-1 *:font-normal sm:*:px-2.5">
+              <th className="text-left">
+                <span className="sr-only">System</span>
+                <span className="text-caption sm:hidden">{availabilityLabel}</span>
+              </th>
+              <th className="relative h-14 text-left align-top whitespace-nowrap max-sm:hidden">
+                <Term id="availability">{availabilityLabel}</Term>
+                <Spans spans={spans} durationMs={durationMs} />
+              </th>
+              {columns.map(({ head, term }) => (
+                <th key={head} className="whitespace-pre">
+                  {term === undefined ? head : <Term id={term}>{head}</Term>}
                 </th>
-              );
-            })}
-          </tr>
-        </thead>
-        {groups.map(({ label, rows }) => (
-          <tbody key={label}>
-            {label !== null && (
-              <tr className="border-b border-line">
-                <th
-                  scope="rowgroup"
-                  colSpan={2 + columns.length}
-                  className="px-2.5 pt-7 pb-2 text-left font-city"
-                >
-                  {label}
-                </th>
-              </tr>
-            )}
-            {rows.map((told) => (
-              <Row key={told.variant.id} told={told} whose={whose} onOpen={onOpen} />
-            ))}
-          </tbody>
-        ))}
-      </table>
-    </div>
+              ))}
+            </tr>
+          </thead>
+          {groups.map(({ label, rows }) => (
+            <tbody key={label}>
+              {label !== null && (
+                <tr className="border-b border-line">
+                  <th
+                    scope="rowgroup"
+                    colSpan={2 + columns.length}
+                    className="px-1.5 pt-1.5 text-left text-note font-city text-muted sm:px-2.5"
+                  >
+                    {label}
+                  </th>
+                </tr>
+              )}
+              {rows.map((told) => (
+                <Row key={told.variant.id} told={told} whose={whose} onOpen={onOpen} />
+              ))}
+            </tbody>
+          ))}
+        </table>
+      </div>
+      <p className="mt-3 text-note text-muted">
+        Lost writes were acknowledged but did not survive. Systems that lost any are simulated again with no
+        fault. Longest wait is the longest time for which one city’s clients could not write; downtime is the
+        longest time for which nobody could. Write latency is the median. Select a system to watch its run.
+      </p>
+    </>
   );
 }
 
@@ -89,7 +90,7 @@ function Spans({ spans, durationMs }: { readonly spans: readonly Span[]; readonl
   const pct = (ms: number) => `${(100 * ms) / durationMs}%`;
   let free = 0;
   return (
-    <span aria-hidden="true" className="absolute inset-x-2.5 bottom-1 block h-11">
+    <span aria-hidden="true" className="absolute inset-x-2.5 bottom-0.5 block h-7">
       {spans.map(({ words, fromMs, toMs }) => {
         // Words that would stand on others are left out; the bracket says enough.
         const hasRoom = fromMs / durationMs >= free;
@@ -102,7 +103,7 @@ function Spans({ spans, durationMs }: { readonly spans: readonly Span[]; readonl
             />
             {hasRoom && (
               <span
-                className="absolute bottom-4 font-city whitespace-nowrap text-text"
+                className="absolute bottom-2.5 font-city whitespace-nowrap text-text"
                 style={fromMs > durationMs * 0.7 ? { right: 0 } : { left: pct(fromMs) }}
               >
                 {words}
@@ -116,7 +117,7 @@ function Spans({ spans, durationMs }: { readonly spans: readonly Span[]; readonl
 }
 
 function Row({
-  told: { row, variant },
+  told: { row, variant, lostWithoutFaults },
   whose,
   onOpen,
 }: {
@@ -125,50 +126,35 @@ function Row({
   readonly onOpen: (variant: Variant) => void;
 }) {
   const { name, detail, isMine } = variant;
-  const waits = (on: string) => (
-    <Figure isNone={row.worstMs === 0} on={on}>
-      {row.worstMs === 0 ? 0 : seconds(row.worstMs)}
-    </Figure>
-  );
-  const lost = (on: string) => (
-    <Figure isNone={row.lostWrites === 0} on={on}>
-      {row.lostWrites > 0 && (
-        <svg
-          viewBox="-12 -12 24 24"
-          aria-hidden="true"
-          className="mr-2 inline size-5 align-[-0.15em] max-sm:mr-1"
-        >
-          <SiteMark state="diverged" />
-        </svg>
-      )}
-      {row.lostWrites}
-    </Figure>
-  );
   return (
     <tr
       className={cx("border-b border-line", isMine && "bg-surface outline-3 -outline-offset-1 outline-text")}
     >
-      <th scope="row" className="p-2.5 text-left font-normal sm:whitespace-nowrap">
+      <th scope="row" className="px-1.5 py-1 text-left font-normal sm:px-2.5 sm:whitespace-nowrap">
         <button type="button" className="text-left hover:underline" onClick={() => onOpen(variant)}>
-          <b className="font-strong text-words">{name}</b> <span className="text-muted">{detail}</span>
+          <b className="font-strong text-base">{name}</b> <span className="text-muted">{detail}</span>
           {isMine && (
-            <span className="ml-3 rounded-full bg-text px-3 py-1 max-sm:ml-1 max-sm:px-2 text-note font-strong text-canvas">
+            <span className="ml-3 rounded-full bg-text px-3 py-0.5 whitespace-nowrap max-sm:ml-1 max-sm:px-2 text-note font-strong text-canvas">
               {whose === "class" ? "your class" : "yours"}
             </span>
           )}
         </button>
-        <span className="mt-1.5 block w-36 sm:hidden">
-          <ServedStrip served={row.served} />
-        </span>
+        <ServedStrip served={row.served} className="mt-1 h-5 w-30 sm:hidden" />
       </th>
-      <td className="w-[27rem] min-w-60 p-2.5 max-sm:hidden">
-        <ServedStrip served={row.served} />
+      <td className="w-[27rem] px-2.5 max-sm:hidden">
+        <ServedStrip served={row.served} className="h-5.5 w-full" />
       </td>
-      {lost("sm:hidden")}
-      {waits("sm:hidden")}
+      <Figure isNone={row.lostWrites === 0}>
+        {row.lostWrites > 0 && (
+          <svg viewBox="-12 -12 24 24" aria-hidden="true" className="mr-1 inline size-4 align-[-0.1em]">
+            <SiteMark state="diverged" />
+          </svg>
+        )}
+        {row.lostWrites}
+      </Figure>
+      <Figure isNone={!lostWithoutFaults}>{lostWithoutFaults ?? (row.lostWrites > 0 ? "…" : "–")}</Figure>
+      <Figure isNone={row.worstMs === 0}>{row.worstMs === 0 ? 0 : seconds(row.worstMs)}</Figure>
       <Figure isNone={row.downMs === 0}>{row.downMs === 0 ? 0 : seconds(row.downMs)}</Figure>
-      {waits("max-sm:hidden")}
-      {lost("max-sm:hidden")}
       <Figure isNone={row.conflicts === 0}>{row.conflicts}</Figure>
       <Figure isNone={row.staleReads === 0}>{row.staleReads}</Figure>
       <Figure isNone={row.unknownOps === 0}>{row.unknownOps}</Figure>
@@ -180,16 +166,8 @@ function Row({
   );
 }
 
-const Figure = ({
-  isNone,
-  on,
-  children,
-}: {
-  readonly isNone: boolean;
-  readonly on?: string;
-  readonly children: ReactNode;
-}) => (
-  <td className={cx("p-2.5 text-says whitespace-nowrap", isNone ? "text-muted" : "font-strong", on)}>
+const Figure = ({ isNone, children }: { readonly isNone: boolean; readonly children: ReactNode }) => (
+  <td className={cx("px-1.5 text-words whitespace-nowrap sm:px-2.5", isNone ? "text-muted" : "font-strong")}>
     {children}
   </td>
 );

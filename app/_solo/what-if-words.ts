@@ -1,20 +1,51 @@
+import { listOf } from "@/lib/protocol/words";
 import type { WhatIfRow } from "@/lib/tools/solo/what-if";
+import type { Workload } from "@/lib/tools/solo/workload";
 import { seconds } from "../_kit/format";
 import type { Variant } from "./variants";
 
 /** What came out, and of what. */
-export type Told = { readonly row: WhatIfRow; readonly variant: Variant };
+export type Told = {
+  readonly row: WhatIfRow;
+  readonly variant: Variant;
+  /** Writes lost by the same workload with no faults, or null if that has not been simulated. */
+  readonly lostWithoutFaults: number | null;
+};
 
 /** Whose run the others are held against. */
 export type Whose = "mine" | "class";
 
-const lost = ({ lostWrites }: WhatIfRow, nothing: string) =>
-  lostWrites === 0 ? nothing : `${lostWrites} ${lostWrites === 1 ? "write" : "writes"}`;
+const count = (n: number, noun: string) => `${n} ${noun}${n === 1 ? "" : "s"}`;
+
+function lost({ row, lostWithoutFaults }: Told, nothing: string): string {
+  if (row.lostWrites === 0) return nothing;
+  const writes = count(row.lostWrites, "write");
+  return lostWithoutFaults ? `${writes} (${lostWithoutFaults} with no fault)` : writes;
+}
+
+/** "5 clients increment one shared key (read-modify-write)." */
+export function describeWorkload({ clients, keys, operations, sharedKeys }: Workload): string {
+  if (clients === 0) return "no client operations.";
+  const verbs = new Set([...operations].map((f) => verbFor[f] ?? "update"));
+  const action = listOf([...verbs].map((verb) => (clients === 1 ? `${verb}s` : verb)));
+  const isShared = sharedKeys.size > 0;
+  const target = keys > 1 ? `${keys} keys` : `one ${isShared ? "shared key" : "key"}`;
+  const pattern = verbs.has("increment") || verbs.has("update") ? " (read-modify-write)" : "";
+  const sentence = `${count(clients, "client")} ${action} ${target}${pattern}.`;
+  return clients > 1 && !isShared ? `${sentence} No two clients write to the same key.` : sentence;
+}
+
+const verbFor: Readonly<Record<string, string>> = {
+  get: "read",
+  put: "write",
+  delete: "delete",
+  increment: "increment",
+};
 
 /** Who had to wait longest, and for how long: the price that a system takes where it loses nothing. */
 function waited({ worstMs, worstCity }: WhatIfRow, nameOf: (site: string) => string): string {
   if (worstMs === 0) return "kept nobody waiting";
-  return `left ${worstCity === null ? "people" : nameOf(worstCity)} waiting for ${seconds(worstMs)}`;
+  return `left ${worstCity === null ? "clients" : nameOf(worstCity)} waiting for ${seconds(worstMs)}`;
 }
 
 /** Two sentences that are true of the rows: what mine cost, and who would have done better at what price. */
@@ -24,14 +55,14 @@ export function headlineOf(
   whose: Whose,
   nameOf: (site: string) => string,
 ): readonly string[] {
-  const own = rows.find(({ variant }) => variant.isMine)?.row;
-  if (own === undefined) return [isDone ? "The same, with every system." : "Asking every system…"];
-  const subject = whose === "class" ? "Your class" : "Yours";
-  const first = `${subject} lost ${lost(own, "nothing")} and ${waited(own, nameOf)}.`;
-  const other = otherOf(rows, own);
+  const own = rows.find(({ variant }) => variant.isMine);
+  if (own === undefined) return [isDone ? "The same run on every system." : "Simulating your run…"];
+  const subject = whose === "class" ? "Your class" : "Your system";
+  const first = `${subject} lost ${lost(own, "nothing")} and ${waited(own.row, nameOf)}.`;
+  const other = otherOf(rows, own.row);
   if (other === undefined) return [first];
   const { row, variant } = other;
-  return [first, `${variant.called} would have lost ${lost(row, "none")} and ${waited(row, nameOf)}.`];
+  return [first, `${variant.called} would have lost ${lost(other, "none")} and ${waited(row, nameOf)}.`];
 }
 
 /** etcd, which most people know, if it lost less; else the first that lost less, or any that lost more. */

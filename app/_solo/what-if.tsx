@@ -2,92 +2,79 @@
 
 import { useEffect, useMemo, useRef, useState } from "react";
 import type { Script } from "@/lib/tools/solo/scripts";
-import type { WhatIfRow } from "@/lib/tools/solo/what-if";
+import { withKeyPerClient } from "@/lib/tools/solo/workload";
 import { cx } from "../_kit/cx";
-import { seconds } from "../_kit/format";
 import { useEscape } from "../_kit/use-escape";
 import { FindSystem, type Wanted } from "../_presets/find-system";
 import { systemsLike } from "../_presets/questions";
-import { askAll, askOften } from "./ask-all";
-import { type Span, spansOf } from "./spans";
-import { changesOf, everySystem, type Variant } from "./variants";
-import { byLoss, byPrice, grouped, likeMine } from "./what-if-groups";
+import { askOften } from "./ask-all";
+import { spansOf } from "./spans";
+import { type Measured, useWhatIfRows } from "./use-what-if-rows";
+import { type Change, changesOf, everySystem } from "./variants";
+import { byLoss, grouped, likeMine } from "./what-if-groups";
 import { WhatIfTable } from "./what-if-table";
-import { headlineOf, type Told, type Whose } from "./what-if-words";
+import { headlineOf, type Whose } from "./what-if-words";
+import { WorkloadNote } from "./workload-note";
 
 const anything: Wanted = { typed: "", ask: byLoss };
 
-/** The same schedule under every system, or with one thing changed: one sentence, then a row each, mine framed. */
-export function WhatIf({
-  scenario,
-  mine,
-  measured = null,
-  nameOf,
-  onOpen,
-  onClose,
-}: {
+const control =
+  "min-h-11 shrink-0 rounded-[0.875rem] bg-surface px-4 font-city inset-ring-[1.5px] inset-ring-outline";
+const progressText = {
+  systems: "Simulating the other systems…",
+  controls: "Simulating again with no fault…",
+};
+
+type Props = {
   readonly scenario: Script;
-  /** The preset of the run that the others are held against; null where it has settings of its own. */
+  /** The preset that the others are compared with, or null for custom settings. */
   readonly mine: string | null;
-  /** What a class really came to: nothing has to be simulated for that row. */
-  readonly measured?: Omit<WhatIfRow, "preset"> | null;
+  /** A real class's result, shown in place of a simulation of its row. A new object restarts the comparison. */
+  readonly measured?: Measured | null;
   readonly nameOf: (site: string) => string;
   readonly onOpen: (script: Script) => void;
   readonly onClose: () => void;
-}) {
+};
+
+/** Compares the same workload and faults across all systems, or across the values of one setting. */
+export function WhatIf({ scenario: original, mine, measured = null, nameOf, onOpen, onClose }: Props) {
   useEscape(onClose);
+  const [isKeyPerClient, setKeyPerClient] = useState(false);
+  const rekeyed = useMemo(() => withKeyPerClient(original), [original]);
+  const scenario = isKeyPerClient && rekeyed !== null ? rekeyed : original;
+  const whose: Whose = measured === null || isKeyPerClient ? "mine" : "class";
   const changes = useMemo(() => changesOf(scenario, mine), [scenario, mine]);
   const [ask, setAsk] = useState<string>(everySystem);
-  const variants = changes.find((change) => change.ask === ask)?.variants ?? [];
-  const { rows, isDone } = useRows(variants, measured);
+  const variants = useMemo(() => changes.find((each) => each.ask === ask)?.variants ?? [], [changes, ask]);
+  const { rows, phase } = useWhatIfRows(variants, whose === "class" ? measured : null);
   const isSystems = ask === everySystem;
   const hasLikes = systemsLike(mine).length > 0;
   const [wanted, setWanted] = useState<Wanted>({ typed: "", ask: hasLikes ? likeMine : byLoss });
   const groups = grouped(rows, isSystems ? wanted : anything, mine);
-  const whose: Whose = measured === null ? "mine" : "class";
-  const headline = headlineOf(rows, isDone, whose, nameOf);
+  const hasOthers = groups.some((group) => group.rows.some(({ variant }) => !variant.isMine));
   const own = variants.find(({ isMine }) => isMine);
-  const spans: readonly Span[] = useMemo(() => spansOf(scenario, nameOf), [scenario, nameOf]);
-  const quiet =
-    "min-h-11 shrink-0 rounded-[0.875rem] bg-surface px-4 font-city inset-ring-[1.5px] inset-ring-outline";
+  const spans = useMemo(() => spansOf(scenario, nameOf), [scenario, nameOf]);
   return (
-    <main className="board mx-auto min-h-page w-full max-w-[86rem] px-10 py-7 max-lg:px-4">
-      <header className="flex items-start justify-between gap-6 max-lg:flex-col max-lg:gap-3">
-        <h1
-          className="min-h-[2em] max-w-[26em] font-strong text-headline text-balance max-lg:text-title"
-          aria-live="polite"
-        >
-          {headline.map((sentence) => (
-            <span key={sentence} className="block">
-              {sentence}
-            </span>
-          ))}
-        </h1>
-        <button type="button" className={quiet} onClick={onClose}>
-          Back to the run
-        </button>
-      </header>
-      <div className="mt-5 flex flex-wrap items-center gap-x-4 gap-y-2 text-note text-muted">
-        <select
-          aria-label="What is different"
-          value={ask}
-          className={`${quiet} max-w-full text-base text-text`}
-          onChange={({ target }) => setAsk(target.value)}
-        >
-          {changes.map((change) => (
-            <option key={change.ask}>{change.ask}</option>
-          ))}
-        </select>
+    <main className="board mx-auto min-h-page w-full max-w-[86rem] px-6 pt-3 pb-7 max-lg:px-4">
+      <Header headline={headlineOf(rows, phase !== "systems", whose, nameOf)} onClose={onClose} />
+      <div className="mt-2 flex flex-wrap items-center gap-2">
+        <SettingChoice changes={changes} value={ask} onChange={setAsk} />
         {isSystems && (
           <FindSystem wanted={wanted} first={hasLikes ? [likeMine, byLoss] : [byLoss]} onChange={setWanted} />
         )}
-        <p>
-          {whose === "class"
-            ? "Your class’s row was measured. The others are simulated: the same operations, faults and accidents."
-            : `The same ${seconds(scenario.durationMs)}, simulated.`}{" "}
-          Bars: people who can write.
-        </p>
+        {rekeyed !== null && (
+          <label className="flex min-h-11 items-center gap-2 px-2 text-base font-city">
+            <input
+              type="checkbox"
+              className="size-5 accent-text"
+              checked={isKeyPerClient}
+              onChange={({ target }) => setKeyPerClient(target.checked)}
+            />
+            One key per client
+          </label>
+        )}
       </div>
+      <WorkloadNote scenario={scenario} isMeasured={whose === "class"} />
       <WhatIfTable
         groups={groups}
         spans={spans}
@@ -95,15 +82,13 @@ export function WhatIf({
         whose={whose}
         onOpen={({ script }) => onOpen(script)}
       />
-      {isDone && !groups.some(({ rows: some }) => some.some(({ variant }) => !variant.isMine)) && (
-        <p className="p-3 text-muted">No other system of that name.</p>
-      )}
-      {!isDone && (
+      {phase !== "systems" && !hasOthers && <p className="p-3 text-muted">No other system matches.</p>}
+      {phase !== "done" && (
         <p role="status" className="p-3 text-muted">
-          Running the others…
+          {progressText[phase]}
         </p>
       )}
-      {isDone && own !== undefined && (
+      {phase === "done" && own !== undefined && (
         <HowSure
           key={`${ask} ${own.id}`}
           scenario={own.script}
@@ -114,49 +99,52 @@ export function WhatIf({
   );
 }
 
-/** Each drawing of the table takes time of a core that the runs need, so one's own row comes first, then many at once. */
-const drawEveryMs = 500;
+function Header({
+  headline,
+  onClose,
+}: {
+  readonly headline: readonly string[];
+  readonly onClose: () => void;
+}) {
+  return (
+    <header className="flex items-start justify-between gap-x-6 gap-y-3 max-lg:flex-col-reverse">
+      <h1 className="min-h-[2lh] font-strong text-title max-sm:text-says" aria-live="polite">
+        {headline.map((sentence) => (
+          <span key={sentence} className="block">
+            {sentence}
+          </span>
+        ))}
+      </h1>
+      <button type="button" className={control} onClick={onClose}>
+        Back to the run
+      </button>
+    </header>
+  );
+}
 
-/** Rows as they come, whoever loses least first. */
-function useRows(
-  variants: readonly Variant[],
-  measured: Omit<WhatIfRow, "preset"> | null,
-): { readonly rows: readonly Told[]; readonly isDone: boolean } {
-  const [rows, setRows] = useState<readonly WhatIfRow[]>([]);
-  const [isDone, setDone] = useState(false);
-  const known = useRef(measured);
-  useEffect(() => {
-    const own = variants.find(({ isMine }) => isMine);
-    const given = known.current === null ? [] : [{ preset: own?.id ?? "", ...known.current }];
-    setRows(given);
-    setDone(false);
-    const come: WhatIfRow[] = [];
-    const draw = () => {
-      const next = come.splice(0);
-      if (next.length > 0) setRows((old) => [...old, ...next]);
-    };
-    const timer = setInterval(draw, drawEveryMs);
-    const stop = askAll(
-      variants.filter(({ isMine }) => known.current === null || !isMine),
-      (row) => {
-        come.push(row);
-        if (row.preset === own?.id) draw();
-      },
-      () => {
-        draw();
-        setDone(true);
-      },
-    );
-    return () => {
-      clearInterval(timer);
-      stop();
-    };
-  }, [variants]);
-  const told = rows.flatMap((row): readonly Told[] => {
-    const variant = variants.find(({ id }) => id === row.preset);
-    return variant === undefined ? [] : [{ row, variant }];
-  });
-  return { rows: told.sort(byPrice), isDone };
+function SettingChoice({
+  changes,
+  value,
+  onChange,
+}: {
+  readonly changes: readonly Change[];
+  readonly value: string;
+  readonly onChange: (ask: string) => void;
+}) {
+  return (
+    <select
+      aria-label="What to compare"
+      value={value}
+      className={`${control} w-full text-base sm:w-96`}
+      onChange={({ target }) => onChange(target.value)}
+    >
+      {changes.map(({ ask }) => (
+        <option key={ask} value={ask}>
+          {ask}
+        </option>
+      ))}
+    </select>
+  );
 }
 
 const times = 100;
@@ -178,21 +166,21 @@ function HowSure({ scenario, system }: { readonly scenario: Script; readonly sys
           );
         }}
       >
-        How sure is that?
+        Repeat your run {times} times
       </button>
     );
   }
   const died = lost.filter((count) => count > 0).length;
   const most = Math.max(0, ...lost);
   return (
-    <section aria-label="How sure is that?" className="mt-6">
+    <section aria-label="Repeated runs" className="mt-6">
       <p role="status" className="text-words">
         <b className="font-strong">
-          {system}: in {died} of {lost.length} runs a saved write died
-          {most > 0 && `, at most ${most} at once`}.
+          {system}: {died} of {lost.length} runs lost acknowledged writes
+          {most > 0 && `, at most ${most} in one run`}.
         </b>{" "}
         <span className="text-muted">
-          The same faults, with clients and messages at slightly other moments
+          Each run has the same faults, with slightly different timing
           {lost.length < times && `. ${times - lost.length} to go`}.
         </span>
       </p>

@@ -5,7 +5,6 @@ import type { Loss, Stops } from "@/lib/history/space-time/losses";
 import type { PieceAsked, SpaceTimePiece } from "@/lib/history/space-time/space-time";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { CheckedRun } from "@/lib/tools/solo/recorded-run";
-import { stripMs } from "@/lib/tools/solo/time";
 import { SpaceTimeDiagram } from "../_diagram/space-time-diagram";
 import { type Sort, type Stop, type StopsBySort, sorts, stopAt, stopsBySort } from "../_diagram/stops";
 import { clockTime } from "../_kit/format";
@@ -15,6 +14,7 @@ import { useDrawnWidth } from "../_kit/use-size";
 import { Checks, proofsOf } from "./checks";
 import type { RunAnswers } from "./desk";
 import { Moments } from "./moments";
+import { availabilityLabel, ServedStrip } from "./served-strip";
 import type { TimeState } from "./time-bar";
 
 const shortestMs = 100;
@@ -34,7 +34,7 @@ export function Why({
   onClose,
 }: {
   readonly run: RunAnswers;
-  readonly state: Pick<TimeState, "headMs" | "able" | "picture">;
+  readonly state: Pick<TimeState, "headMs" | "served" | "picture">;
   /** The moment that somebody asks about. */
   readonly atMs: number;
   readonly nameOf: (site: string) => string;
@@ -261,7 +261,7 @@ function WindowBar({
   shown,
   onLook,
 }: {
-  readonly state: Pick<TimeState, "headMs" | "able" | "picture">;
+  readonly state: Pick<TimeState, "headMs" | "served" | "picture">;
   readonly losses: readonly Loss[];
   readonly shown: { readonly fromMs: number; readonly toMs: number };
   readonly onLook: (fromMs: number, toMs: number) => void;
@@ -269,25 +269,18 @@ function WindowBar({
   const frame = useRef<HTMLDivElement>(null);
   const width = useDrawnWidth(frame);
   const x = (ms: number) => (ms / Math.max(1, state.headMs)) * width;
-  const most = state.picture.sites.length;
   const half = (shown.toMs - shown.fromMs) / 2;
-  const bars = (isBlack: boolean) =>
-    state.able
-      .map((able, i) => {
-        if ((able === 0) !== isBlack) return "";
-        const height = able === 0 ? 5 : Math.max(6, (able / most) * 28);
-        return `M${x(i * stripMs)} 36v${-height}h${Math.max(0.5, Math.min(x(stripMs) - 1, width - x(i * stripMs)))}v${height}z`;
-      })
-      .join("");
   return (
-    <div ref={frame} className="relative h-16 min-w-0 flex-1">
+    <div ref={frame} className="relative mb-4 h-16 min-w-0 flex-1">
+      <ServedStrip served={state.served} className="absolute top-2 h-7 w-full" />
+      <p className="absolute top-full right-0 text-caption whitespace-nowrap text-muted">
+        {availabilityLabel}
+      </p>
       <svg
         viewBox={`0 0 ${Math.max(1, width)} 64`}
         aria-hidden="true"
         className="absolute inset-0 size-full overflow-visible"
       >
-        <path d={bars(false)} className="fill-replica" />
-        <path d={bars(true)} className="fill-text" />
         {losses.map(({ op, goneAtMs }) => (
           <path key={op} d={`M${x(goneAtMs)} 46l8 8-8 8-8-8z`} className="fill-diverged" />
         ))}

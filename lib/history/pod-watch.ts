@@ -57,7 +57,7 @@ export type PodWatch = {
   readonly counted: (nowMs: number) => Counted;
   /** What the act that the pod was made for has come to. */
   readonly act: (nowMs: number) => ActFigures;
-  /** The share of people who were served, in each of so many equal steps up to now. */
+  /** Write availability in each of `steps` equal intervals up to now. Every availability strip draws this. */
   readonly served: (steps: number, nowMs: number) => readonly number[];
 };
 
@@ -247,7 +247,7 @@ function watchRun(
     oldReads: staleReads.reads,
     newLeaders: reigns.changes,
     losses,
-    served: waits.served,
+    served: (steps, nowMs) => waits.served(steps, nowMs, outages.intervals(nowMs)),
     act(nowMs) {
       const winnerOver = createWinners(judge.write);
       return actFiguresOf(

@@ -105,11 +105,3 @@ export function createRecorded(id: PodId, cities: readonly City[], cluster: Clus
     },
   };
 }
-
-/** In how many cities a write could be saved, as far as a trace tells: none in an outage, else who leads or is with a leader. */
-export function ableIn({ outage, sides, sites }: PodPicture): number {
-  if (outage !== null && outage.firstOkMs === null) return 0;
-  const here = sites.filter(({ status }) => status !== "dead").map(({ id }) => id);
-  if (sides.length === 0) return here.length;
-  return here.filter((id) => sides.some(({ canWrite, cities }) => canWrite && cities.includes(id))).length;
-}

@@ -20,6 +20,7 @@ import { complain, print, warn } from "./print";
 import { brokenExpectation, shrink } from "./shrink";
 import { type Script, underPreset } from "./solo/scripts";
 import { whatIf } from "./solo/what-if";
+import { withoutFaults } from "./solo/workload";
 
 type RunArgs = Extract<CliArgs, { action: "run" }>;
 
@@ -75,10 +76,13 @@ function compare({ files, bundled, presets: names }: Extract<CliArgs, { action: 
   }
   for (const script of scripts) {
     for (const name of names) {
-      const row = whatIf(underPreset(script, name), name);
+      const variant = underPreset(script, name);
+      const row = whatIf(variant, name);
       if (row.ok) {
         const { served: _, ...figures } = row.value;
-        print(`${JSON.stringify({ scenario: script.name, ...figures })}\n`);
+        const control = whatIf(withoutFaults(variant), name);
+        const lostWithoutFaults = control.ok ? control.value.lostWrites : null;
+        print(`${JSON.stringify({ scenario: script.name, ...figures, lostWithoutFaults })}\n`);
       } else process.stderr.write(`${name}: ${row.error}\n`);
     }
   }

@@ -160,7 +160,7 @@ async function moments(browser: Browser, address: string): Promise<void> {
       button.click();
       return [
         await until((text) => /yours(?! first)/.test(text)),
-        await until((text) => !text.includes("Running the others…")),
+        await until((text) => !text.includes("Simulating the other systems…")),
       ];
     });
   say("what if, first row", first ?? null, "ms", 1, "30 s");

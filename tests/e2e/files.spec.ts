@@ -95,7 +95,7 @@ test("a sample class is seen again without a server: what it lost, why, and what
   await page.getByRole("button", { name: "What if?" }).click();
   await expect(headline).toContainText("Your class lost 35 writes and left Frankfurt waiting for 4.2 s.");
   await expect(headline).toContainText("etcd would have lost none and left");
-  await expect(page.getByText("The others are simulated")).toBeVisible();
+  await expect(page.getByText("All other figures are simulated")).toBeVisible();
   await page.goto(`${root}docs/index.html`);
   await page.getByRole("navigation").getByRole("link", { name: "Hands-on faults" }).click();
   await expect(page).toHaveURL(`${root}docs/hands-on/index.html`);

@@ -60,12 +60,12 @@ test("one person breaks a cluster, goes back, and sends a link that shows the sa
 
   await other.close();
   await page.getByRole("button", { name: "What if?" }).click();
-  await expect(page.getByRole("heading", { level: 1 })).toContainText("Yours lost");
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("Your system lost");
   await expect(page.getByRole("row", { name: /^etcd/ })).toBeVisible();
   // Some ten seconds of work for one core, which other tests may be using: how long it takes, the benchmark says.
-  await expect(page.getByText("Running the others…")).toHaveCount(0, { timeout: 150_000 });
+  await expect(page.getByText("Simulating the other systems…")).toHaveCount(0, { timeout: 150_000 });
   // Its own row, and one for every other system: all of them can run five cities.
-  const systems = page.getByRole("row").filter({ has: page.getByRole("button") });
+  const systems = page.getByRole("row").filter({ has: page.getByRole("cell") });
   await expect(systems).toHaveCount(presets.length);
   // What is like its own stands first; the rest is found by a question, or by name.
   await expect(systems.nth(0)).toContainText("yours");
@@ -129,7 +129,7 @@ test("what is shared before the last action opens, can be shared again from ther
     });
   }
   await page.getByRole("button", { name: "What if?" }).click();
-  await expect(page.getByText("The same 12.0 s, simulated.")).toBeVisible();
+  await expect(page.getByText("Every row simulates the same 12.0 s.")).toBeVisible();
   await expect(page.getByRole("row", { name: /^etcd/ })).toBeVisible({ timeout: 60_000 });
 });
 
@@ -213,4 +213,52 @@ test("the map is there before the run's Worker has said a word", async ({ server
   await expect(page.getByRole("group", { name: "Frankfurt", exact: true })).toHaveText(/primary/);
   await expect(page.getByRole("button", { name: /^Frankfurt/ })).toBeVisible();
   await expect(page.getByLabel("Time of the run")).toHaveText(/^0:00/);
+});
+
+test("the Save menu works where buttons take no focus, and shows its errors", async ({ server, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.route(/one-file\.html/, (route) => route.abort());
+  await openPaused(page, server.origin);
+  // As in Safari: pressing a button clears the focus instead of taking it.
+  await page.evaluate(() =>
+    addEventListener("mousedown", (event) => {
+      if (!(event.target instanceof Element && event.target.closest("button"))) return;
+      event.preventDefault();
+      if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+    }),
+  );
+  const [menu, csv] = [page.getByText("Save", { exact: true }), page.getByRole("button", { name: /^CSV/ })];
+  await menu.click();
+  await page.getByRole("button", { name: /^One page/ }).click();
+  await expect(page.getByText("Could not save")).toBeInViewport({ ratio: 1 });
+  const download = page.waitForEvent("download");
+  await csv.click();
+  expect((await download).suggestedFilename()).toBe("faultline.csv");
+  await menu.click();
+  await expect(csv).toBeVisible();
+  await page.getByLabel("Time of the run").click();
+  await expect(csv).toBeHidden();
+});
+
+test("What if? states its workload, shows no-fault losses and fits ten rows on a laptop", async ({
+  server,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 700 });
+  await openPaused(page, server.origin);
+  await page.evaluate(() => {
+    const run = Reflect.get(window, "faultline") as unknown as SoloScript;
+    run.goTo(3000);
+    run.perform({ do: "partition", groups: [["frankfurt"]] });
+    run.goTo(6000);
+  });
+  await page.getByRole("button", { name: "What if?" }).click();
+  await expect(page.getByText("5 clients increment one shared key (read-modify-write).")).toBeVisible();
+  const dynamo = page.getByRole("row", { name: /^DynamoDB/ }).getByRole("cell");
+  const [lost, lostWithNoFault] = [dynamo.nth(1), dynamo.nth(2)];
+  await expect(lostWithNoFault).toHaveText(/^[1-9]\d*$/, { timeout: 90_000 });
+  const systems = page.getByRole("row").filter({ has: page.getByRole("cell") });
+  await expect(systems.nth(9)).toBeInViewport({ ratio: 1 });
+  await page.getByLabel("One key per client").check();
+  await expect(lost).toHaveText("0", { timeout: 90_000 });
 });

@@ -186,7 +186,7 @@ test("the same schedule is asked of other systems, one row each", async () => {
     .trimEnd()
     .split("\n")
     .map((line) => JSON.parse(line));
-  expect(postgres).toMatchObject({ preset: "postgres-async", conflicts: 0 });
+  expect(postgres).toMatchObject({ preset: "postgres-async", conflicts: 0, lostWithoutFaults: 0 });
   expect(postgres.lostWrites).toBeGreaterThan(5);
   expect(etcd).toMatchObject({ preset: "etcd-raft", lostWrites: 0 });
 });

@@ -14,7 +14,8 @@ import {
   untilMs,
 } from "../../lib/scenario/expected/expected";
 import { underPreset } from "../../lib/tools/solo/scripts";
-import { servedSteps, type WhatIfRow, whatIf } from "../../lib/tools/solo/what-if";
+import { servedSteps } from "../../lib/tools/solo/time";
+import { type WhatIfRow, whatIf } from "../../lib/tools/solo/what-if";
 
 const seeds = Number(process.env.FAULTLINE_SEEDS ?? 100);
 /** Each seed plays every twentieth accident; all of all hundred take an hour (`FAULTLINE_SHARES=1`). */

@@ -45,9 +45,9 @@ test("a run by hand is a file that makes the same of it, event by event", () => 
 
 test("its pictures show who leads, who cannot write, and which saved votes are gone", () => {
   const run = byHand();
-  const at = (ms: number) => run.moments().find(({ atMs }) => atMs >= ms);
-  expect(at(2000)).toMatchObject({ able: 5 });
-  expect(at(8500)?.able).toBe(0);
+  const servedAt = (ms: number) => run.served()[Math.floor((ms / run.nowMs()) * run.served().length)];
+  expect(servedAt(2000)).toBe(1);
+  expect(servedAt(8500)).toBe(0);
   expect(run.moments().at(-1)?.picture.view.primary).not.toBe(frankfurt);
   expect(run.result().lostWrites).toBeGreaterThan(10);
   expect(run.mishaps().reduce((sum, { lost }) => sum + lost, 0)).toBe(run.result().lostWrites);
@@ -77,7 +77,7 @@ test("what is done in the past makes a run of its own, and the first one is kept
   expect(kept).toHaveLength(1);
   desk.perform({ do: "undo" });
   expect(desk.state().deeds).toEqual([]);
-  expect(desk.state().able.every((able) => able === 5)).toBe(true);
+  expect(new Set(desk.state().served)).toEqual(new Set([1]));
   desk.perform({ do: "return", run: 0 });
   expect(desk.state().headMs).toBeCloseTo(10_000, 0);
 });

@@ -3,6 +3,7 @@ import type { Outage } from "../../protocol/lab/picture";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Ended } from "../operations";
 import { type EventOf, isRead } from "../outcomes";
+import type { Interval } from "./availability";
 import { createServedClients } from "./served-clients";
 
 /** Times in which no site could save a write, whether anybody tried or not. */
@@ -14,6 +15,8 @@ export type Outages = {
   readonly latest: (nowMs: number) => Outage | null;
   /** The longest of all. */
   readonly longest: (nowMs: number) => Outage | null;
+  /** Every outage in the trace, including one that has not ended. */
+  readonly intervals: (nowMs: number) => readonly Interval[];
   readonly lastSavedMs: () => number | null;
   /** Restores an outage whose events are no longer in the trace. */
   readonly recall: (outage: Outage) => void;
@@ -42,6 +45,7 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
   const served = createServedClients(open);
   let latest: Outage | null = null;
   let longest: Outage | null = null;
+  const past: Interval[] = [];
 
   function isAwaited(atMs: number): boolean {
     const calledBefore = atMs - hangingMs - 2 * usualMs();
@@ -57,6 +61,7 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
 
   function end(over: Outage | null, atMs: number): void {
     if (over !== null) {
+      past.push({ fromMs: over.lastOkMs, toMs: atMs });
       latest = { ...over, firstOkMs: atMs };
       longest = longerOf(longest, latest, atMs);
     }
@@ -116,6 +121,10 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
     },
     latest: (nowMs) => ongoing(nowMs) ?? latest,
     longest: (nowMs) => longerOf(longest, ongoing(nowMs), nowMs),
+    intervals(nowMs) {
+      const current = ongoing(nowMs);
+      return current === null ? past : [...past, { fromMs: current.lastOkMs, toMs: nowMs }];
+    },
     lastSavedMs: () => savedMs,
     recall(outage) {
       if (outage.firstOkMs === null) return;

@@ -2,6 +2,7 @@ import { isPassing } from "../../protocol/error-code";
 import { type SiteId, siteIdSchema } from "../../protocol/ids";
 import type { Ended } from "../operations";
 import { type EventOf, isRead, isServed } from "../outcomes";
+import { availabilityIn, type Interval } from "./availability";
 import { noticeableMs } from "./outages";
 
 /** A time in which the people of one city asked for writes and had none saved, nor heard that a seat is taken. */
@@ -13,8 +14,8 @@ export type Waits = {
   readonly ended: (write: Ended) => void;
   /** The longest of all, the one under way included. */
   readonly longest: (nowMs: number) => Wait | null;
-  /** The share of the cities' people who were served, in each of so many equal steps up to now. */
-  readonly served: (steps: number, nowMs: number) => readonly number[];
+  /** Write availability in each of `steps` equal intervals up to now. */
+  readonly served: (steps: number, nowMs: number, outages: readonly Interval[]) => readonly number[];
   /** Restores a wait whose events are no longer in the trace. */
   readonly recall: (wait: Wait) => void;
 };
@@ -106,17 +107,13 @@ export function createWaits(
         (longest, wait) => (longest === null || lengthOf(wait) > lengthOf(longest) ? wait : longest),
         null,
       ),
-    served(steps, nowMs) {
+    served(steps, nowMs, outages) {
+      if (nowMs === 0) return [];
       const waits = all(nowMs, patienceMs);
       const stepMs = nowMs / steps;
-      return Array.from({ length: steps }, (_, i) => {
-        const [fromMs, toMs] = [i * stepMs, (i + 1) * stepMs];
-        const lacking = waits.reduce(
-          (sum, wait) => sum + Math.max(0, Math.min(wait.toMs, toMs) - Math.max(wait.fromMs, fromMs)),
-          0,
-        );
-        return cities.size === 0 ? 0 : 1 - lacking / (stepMs * cities.size);
-      });
+      return Array.from({ length: steps }, (_, i) =>
+        availabilityIn({ fromMs: i * stepMs, toMs: (i + 1) * stepMs }, cities.size, waits, outages),
+      );
     },
     recall(wait) {
       cityOf(wait.site);

@@ -6,9 +6,8 @@ import { playAct } from "./play";
 
 /** One run of an act as its class will see it. */
 export type ActShown = {
-  /** How many cities could save a write, one number for each `stripMs`, and how many there are. */
-  readonly able: readonly number[];
-  readonly sites: number;
+  /** Write availability over the act. */
+  readonly served: readonly number[];
   readonly downMs: number;
   /** The map when it was at its worst. */
   readonly picture: PodPicture;
@@ -23,14 +22,13 @@ export function showAct(
   if (!played.ok) return played;
   const { header, events, report } = played.value;
   const { replay } = createRecordedRun({ header: { ...header, config: report.config }, events });
-  const { able, pictures, result } = replay;
+  const { pictures, result } = replay;
   const worst = pictures.reduce(
     (best, picture, i) => (badnessOf(picture) > badnessOf(pictures[best]) ? i : best),
     0,
   );
   return ok({
-    able,
-    sites: header.sites.length,
+    served: result.served,
     downMs: result.downMs,
     picture: pictures[worst] as PodPicture,
   });

@@ -5,7 +5,6 @@ import type { PodPicture } from "../../protocol/lab/picture";
 import type { Verb } from "../../protocol/verb";
 import type { Script, TimedDeed } from "./scripts";
 import { createSoloRun, longestRunMs, type Mishap, pictureEveryMs, type SoloRun } from "./solo";
-import { stripMs } from "./time";
 
 /** What one person can ask of a run and of its time. */
 export type SoloCommand =
@@ -32,7 +31,7 @@ export type KeptRun = {
   /** How far it had got. */
   readonly headMs: number;
   readonly result: SoloResult;
-  readonly able: readonly number[];
+  readonly served: readonly number[];
 };
 export type SoloResult = Omit<ActResult, "truth">;
 
@@ -48,8 +47,8 @@ export type SoloState = {
   /** The same object for as long as it shows the same moment. */
   readonly picture: PodPicture;
   readonly isWhole: boolean;
-  /** How many cities could save a write, one number for each `stripMs` of the run. */
-  readonly able: readonly number[];
+  /** Write availability from the start to `headMs`. */
+  readonly served: readonly number[];
   readonly deeds: readonly TimedDeed[];
   readonly mishaps: readonly Mishap[];
   readonly result: SoloResult;
@@ -94,7 +93,7 @@ export function createSoloDesk(scenario: Script, startMs = 0): SoloDesk {
   function keep(): void {
     const scenario = run.scenario();
     const system = nameOf(scenario.cluster?.preset ?? null);
-    const left = { scenario, system, headMs: run.nowMs(), result: run.result(), able: ableIn(run) };
+    const left = { scenario, system, headMs: run.nowMs(), result: run.result(), served: run.served() };
     kept = [left, ...kept].slice(0, runsKept);
   }
 
@@ -183,9 +182,6 @@ function pastOf(run: SoloRun, atMs: number): SoloRun {
   return createSoloRun({ ...whole, timeline, durationMs: Math.max(1, atMs), expect: [] }, atMs);
 }
 
-const ableIn = (run: SoloRun): readonly number[] =>
-  run.moments().flatMap(({ able }, i) => (i % (stripMs / pictureEveryMs) === 0 ? [able] : []));
-
 /** When something was next noted down. */
 function nextAfter(run: SoloRun, atMs: number): number {
   return run.events().find((event) => event.atMs > atMs)?.atMs ?? run.nowMs();
@@ -203,7 +199,7 @@ function stateOf(run: SoloRun, hand: Pick<SoloState, "atMs" | "isPlaying" | "spe
     headMs: run.nowMs(),
     picture: shown.picture,
     isWhole: shown.isWhole,
-    able: ableIn(run),
+    served: run.served(),
     deeds: deedsOf(scenario),
     mishaps: run.mishaps(),
     result: run.result(),

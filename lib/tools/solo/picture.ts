@@ -65,9 +65,3 @@ function linkOf(to: SiteId, { cut, pulled, delayMs }: LinkCondition): SeatReport
   const status = pulled ? "pulled" : cut ? "cut" : "up";
   return { to, status, via: "memory", rttMs: 2 * delayMs, relayReason: null, rate: {} };
 }
-
-/** How many cities could save a write now. */
-export function ableCities({ hosts }: Pick<World, "hosts">): number {
-  return hosts.filter((host) => host.isUp() && !host.isPaused() && host.snapshot().cannotWrite === null)
-    .length;
-}

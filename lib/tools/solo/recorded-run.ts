@@ -5,7 +5,7 @@ import { withAbsencesResolved } from "../../history/outages/absences";
 import { type Stops, stopsOf } from "../../history/space-time/losses";
 import { createSpaceTime, type SpaceTime } from "../../history/space-time/space-time";
 import { must } from "../../kernel/assert";
-import { ableIn, createRecorded } from "../../picture/recorded";
+import { createRecorded } from "../../picture/recorded";
 import type { PodId, SessionId, SiteId } from "../../protocol/ids";
 import type { PodPicture } from "../../protocol/lab/picture";
 import { checkNames, type Report } from "../../protocol/report";
@@ -15,8 +15,8 @@ import { type City, cities } from "../../scenario/cities";
 import type { RecordedPod } from "../check/read-histories";
 import type { Script, TimedDeed } from "./scripts";
 import type { Mishap } from "./solo";
-import { stripMs } from "./time";
-import { servedSteps, type WhatIfRow } from "./what-if";
+import { servedSteps, stripMs } from "./time";
+import type { WhatIfRow } from "./what-if";
 
 /** A recorded pod, drawn at equal steps from its start to its end. */
 export type Replay = {
@@ -24,8 +24,6 @@ export type Replay = {
   readonly endMs: number;
   readonly everyMs: number;
   readonly pictures: readonly PodPicture[];
-  /** How many cities could save a write, one number for each `stripMs`. */
-  readonly able: readonly number[];
   readonly deeds: readonly TimedDeed[];
   readonly mishaps: readonly Mishap[];
   /** What it came to, measured. */
@@ -58,7 +56,6 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
   const everyMs = Math.ceil(endMs / picturesMost / stripMs) * stripMs;
   const pod = createRecorded(header.pod as PodId, places, header.config);
   const pictures: PodPicture[] = [];
-  const able: number[] = [];
   const mishaps: Mishap[] = [];
   let read = 0;
   for (let atMs = 0; atMs < endMs + everyMs; atMs += everyMs) {
@@ -68,7 +65,6 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
     const lost = picture.figures.lostWrites - (pictures.at(-1)?.figures.lostWrites ?? 0);
     if (lost > 0) mishaps.push({ atMs, lost });
     pictures.push(picture);
-    for (let strip = 0; strip < everyMs; strip += stripMs) able.push(ableIn(picture));
   }
   const { downMs, worstMs = downMs, worstCity = null, ...measured } = pod.watch.act(endMs).result;
   const { lostWrites, staleReads, conflicts, writeP50Ms } = measured;
@@ -93,8 +89,13 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
   return {
     recording,
     replay: {
-      ...{ name: header.lab ?? "A recorded run", endMs, everyMs, pictures, able, mishaps },
-      ...{ deeds: deedsOf(events), result: { ...result, sites: places.length } },
+      name: header.lab ?? "A recorded run",
+      endMs,
+      everyMs,
+      pictures,
+      mishaps,
+      deeds: deedsOf(events),
+      result: { ...result, sites: places.length },
     },
     spaceTime,
     stops: once(() => stopsOf(pod.watch, endMs, spaceTime())),

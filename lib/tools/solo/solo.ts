@@ -12,8 +12,9 @@ import { runPlan } from "../../sim/run";
 import { startTraffic } from "../../sim/workload";
 import { createWorld, startTimeline, type World } from "../../sim/world";
 import type { Recording } from "../export/formats";
-import { ableCities, pictureNow } from "./picture";
+import { pictureNow } from "./picture";
 import type { Script, TimedDeed } from "./scripts";
+import { servedSteps } from "./time";
 
 /** How far apart two pictures of a run lie; between them nothing can be looked up. */
 export const pictureEveryMs = 250;
@@ -24,8 +25,6 @@ export const longestRunMs = 600_000;
 type Moment = {
   readonly atMs: number;
   readonly picture: PodPicture;
-  /** How many cities could save a write. */
-  readonly able: number;
   /** Every link is as the scenario has it. */
   readonly isWhole: boolean;
 };
@@ -43,6 +42,8 @@ export type SoloRun = {
   /** Does it now, and writes it into the scenario; throws in words where no scenario could say it. */
   readonly perform: (verb: Verb) => void;
   readonly moments: () => readonly Moment[];
+  /** Write availability from the start until now. */
+  readonly served: () => readonly number[];
   readonly mishaps: () => readonly Mishap[];
   readonly events: () => readonly TraceEvent[];
   /** The run so far as lines of time with messages between them. */
@@ -119,9 +120,13 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
   startTimeline(plan, world);
   startTraffic(plan, world.schedule, world.clients);
 
-  function look(): void {
+  function catchUp(): void {
     const events = world.trace.events();
     for (; read < events.length; read += 1) watch.add(must(events[read], "an event of the trace"));
+  }
+
+  function look(): void {
+    catchUp();
     const moment = momentOf(plan, world, watch);
     const lost = moment.picture.figures.lostWrites;
     const before = mishaps.reduce((sum, mishap) => sum + mishap.lost, 0);
@@ -160,6 +165,10 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
       world.perform(deed as Verb);
     },
     moments: () => moments,
+    served() {
+      catchUp();
+      return watch.served(servedSteps, world.schedule.nowMs());
+    },
     mishaps: () => mishaps,
     events: world.trace.events,
     spaceTime,
@@ -177,7 +186,7 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
 
 function momentOf(plan: Plan, world: World, watch: PodWatch): Moment {
   const picture = pictureNow(world, plan.sites, watch);
-  return { atMs: world.schedule.nowMs(), picture, able: ableCities(world), isWhole: world.isNetworkWhole() };
+  return { atMs: world.schedule.nowMs(), picture, isWhole: world.isNetworkWhole() };
 }
 
 /** What `npm run sim` prints of a scenario. */

@@ -8,6 +8,7 @@ import { startTraffic } from "../../sim/workload";
 import { createWorld, startTimeline } from "../../sim/world";
 import { machinesFor } from "./one-rule";
 import type { Script } from "./scripts";
+import { servedSteps } from "./time";
 
 /** What the same schedule comes to under another system. */
 export type WhatIfRow = {
@@ -28,8 +29,6 @@ export type WhatIfRow = {
   readonly sites: number;
 };
 
-/** Bars of a strip. */
-export const servedSteps = 60;
 /** The longest time that a system has to settle after the repair, in ms of virtual time. */
 const longestRestMs = 20_000;
 

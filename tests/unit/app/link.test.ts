@@ -49,7 +49,12 @@ test("a story that the first version shared before its last action ends after it
   const early = await opened(await linkOf({ scenario: { ...scenario, durationMs: 4000 }, atMs: 4000 }));
   expect(early).toMatchObject({ atMs: 4000, scenario: { durationMs: 5000 } });
   const run = createSoloRun(early.scenario, early.atMs);
-  expect(run.moments().at(-1)?.able).toBe(3);
+  expect(
+    run
+      .moments()
+      .at(-1)
+      ?.picture.sites.filter(({ status }) => status !== "dead"),
+  ).toHaveLength(3);
   run.advance(5250);
   expect(
     run

@@ -18,7 +18,7 @@ const told = (ask: string, rows: readonly WhatIfRow[]) => {
   const variants = changes.find((change) => change.ask === ask)?.variants ?? [];
   return rows.flatMap((each) => {
     const variant = variants.find(({ id }) => id === each.preset);
-    return variant === undefined ? [] : [{ row: each, variant }];
+    return variant === undefined ? [] : [{ row: each, variant, lostWithoutFaults: null }];
   });
 };
 
@@ -44,8 +44,8 @@ test("rows are found by a name or a question; what is like one's own stands firs
     ]);
   expect(shown("", likeMine)).toEqual([
     [null, "postgres-async"],
-    ["Like yours", "redis-cluster"],
-    ["The others", "yjs", "etcd-raft", "kafka"],
+    ["Similar to yours", "redis-cluster"],
+    ["Other systems", "yjs", "etcd-raft", "kafka"],
   ]);
   expect(shown("", "Who may write?")).toEqual([
     ["One city leads, the others copy it", "redis-cluster", "postgres-async", "kafka"],
@@ -78,7 +78,7 @@ test("the headline names what mine cost and who would have lost less, and never 
     headlineOf(told(everySystem, rows), true, whose, nameOf);
   const rows = [row("postgres-async", 26, 2600), row("yjs", 0, 0), row("etcd-raft", 0, 4600)];
   expect(headline(rows, "mine")).toEqual([
-    "Yours lost 26 writes and left MUMBAI waiting for 2.6 s.",
+    "Your system lost 26 writes and left MUMBAI waiting for 2.6 s.",
     "etcd would have lost none and left MUMBAI waiting for 4.6 s.",
   ]);
   expect(headline(rows.slice(0, 2), "class")).toEqual([
@@ -86,5 +86,15 @@ test("the headline names what mine cost and who would have lost less, and never 
     "Yjs would have lost none and kept nobody waiting.",
   ]);
   const same = [row("postgres-async", 0, 2600), row("etcd-raft", 0, 4600)];
-  expect(headline(same, "mine")).toEqual(["Yours lost nothing and left MUMBAI waiting for 2.6 s."]);
+  expect(headline(same, "mine")).toEqual(["Your system lost nothing and left MUMBAI waiting for 2.6 s."]);
+});
+
+test("the headline says how many writes are lost even with no fault", () => {
+  const rows = told(everySystem, [row("postgres-async", 119, 0)]).map((each) => ({
+    ...each,
+    lostWithoutFaults: 103,
+  }));
+  expect(headlineOf(rows, true, "mine", String)).toEqual([
+    "Your system lost 119 writes (103 with no fault) and kept nobody waiting.",
+  ]);
 });

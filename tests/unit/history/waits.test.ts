@@ -35,7 +35,9 @@ test("a city waits from the first write that it asks for in vain until one is sa
     pune: [0, 1000, 2000, 3000, 4000].map((ms) => [ms, 10] as const),
   });
   expect(found.longest(5000)).toEqual({ site: "mumbai", fromMs: 1000, toMs: 4010 });
-  expect(found.served(5, 5000)).toEqual([1, 0.5, 0.5, 0.5, expect.closeTo(0.995)]);
+  expect(found.served(5, 5000, [])).toEqual([1, 0.5, 0.5, 0.5, expect.closeTo(0.995)]);
+  const outage = { fromMs: 2000, toMs: 3500 };
+  expect(found.served(5, 5000, [outage]).slice(0, 4)).toEqual([1, 0.5, 0, 0.25]);
 });
 
 test("who has not asked for long waits no longer, and whoever is served as usual never did", () => {

@@ -38,7 +38,7 @@ test("a recorded run shows at every moment who led, who was down, and what was l
   const run = createSoloRun(scenario, 15_000);
   const found = opened(writers.trace(run.recording()));
   if (found.is !== "recording") throw new Error(found.is);
-  const { pictures, everyMs, able, deeds, mishaps } = found.run.replay;
+  const { pictures, everyMs, result, deeds, mishaps } = found.run.replay;
   for (const atMs of [2000, 6000, 14_000]) {
     const live = run.moments().findLast((moment) => moment.atMs <= atMs)?.picture;
     const recorded = pictures[atMs / everyMs];
@@ -49,8 +49,8 @@ test("a recorded run shows at every moment who led, who was down, and what was l
     );
   }
   expect(pictures.at(-1)?.view.primary).not.toBe("frankfurt");
-  expect(able[4]).toBe(3);
-  expect(able).toContain(0);
+  expect(result.served[8]).toBe(1);
+  expect(result.served).toContain(0);
   expect(deeds).toMatchObject([{ do: "crash", site: "frankfurt" }]);
   expect(mishaps.reduce((sum, { lost }) => sum + lost, 0)).toBe(run.result().lostWrites);
 });

@@ -1,0 +1,89 @@
+import { expect, test } from "vitest";
+import { describeWorkload } from "../../app/_solo/what-if-words";
+import { must } from "../../lib/kernel/assert";
+import type { SiteId } from "../../lib/protocol/ids";
+import { createSoloDesk } from "../../lib/tools/solo/desk";
+import { firstRun } from "../../lib/tools/solo/first-run";
+import { resample } from "../../lib/tools/solo/resample";
+import { type Script, underPreset } from "../../lib/tools/solo/scripts";
+import { whatIf } from "../../lib/tools/solo/what-if";
+import { withKeyPerClient, withoutFaults, workloadOf } from "../../lib/tools/solo/workload";
+
+const frankfurt = "frankfurt" as SiteId;
+const partitioned: Script = {
+  ...firstRun,
+  durationMs: 10_000,
+  timeline: [{ atMs: 3000, do: "partition", groups: [[frankfurt]] }],
+};
+
+function simulate(scenario: Script, preset: string) {
+  const row = whatIf(underPreset(scenario, preset), preset);
+  if (!row.ok) throw new Error(row.error);
+  return row.value;
+}
+
+test.each(["postgres-async", "etcd-raft"])(
+  "%s: the timeline and What if? show the same availability",
+  (preset) => {
+    const desk = createSoloDesk(underPreset(firstRun, preset), 3000);
+    desk.perform({ do: "perform", verbs: [{ do: "partition", groups: [[frankfurt]] }] });
+    desk.perform({ do: "go", atMs: 9123 });
+    const { served } = desk.state();
+    expect(served).toEqual(simulate(desk.run().scenario(), preset).served);
+    expect(served[15]).toBe(1);
+    expect(Math.min(...served)).toBeLessThan(0.21);
+  },
+);
+
+test("clients without a home city are served except during an outage", () => {
+  const { served } = simulate(
+    {
+      ...partitioned,
+      traffic: [{ session: "c1", site: "route", everyMs: 200, keys: ["x"] }],
+      timeline: [{ atMs: 3000, do: "crash", site: frankfurt, disk: "kept" }],
+    },
+    "postgres-async",
+  );
+  expect([served[6], served[24], served[59]]).toEqual([1, 0, 1]);
+});
+
+test("a strip can be redrawn for a longer or shorter time range", () => {
+  const served = [1, 1, 0, 0.5];
+  expect(resample(served, 0, 1)).toEqual(served);
+  expect(resample(served, 0, 2)).toEqual([1, 0.25]);
+  expect(resample(served, 0.5, 1)).toEqual([0, 0, 0.5, 0.5]);
+});
+
+test("a single primary loses writes only because of the fault", () => {
+  const isolated: Script = { ...partitioned, timeline: [{ atMs: 3000, do: "isolate", site: frankfurt }] };
+  expect(simulate(isolated, "postgres-async").lostWrites).toBeGreaterThan(0);
+  expect(simulate(withoutFaults(isolated), "postgres-async").lostWrites).toBe(0);
+});
+
+test("last-write-wins loses writes on a shared key with no fault, and none with a key per client", () => {
+  const lost = (scenario: Script) => simulate(scenario, "dynamodb-global-tables").lostWrites;
+  expect(lost(withoutFaults(partitioned))).toBeGreaterThan(20);
+  expect(lost(must(withKeyPerClient(partitioned), "a shared key"))).toBe(0);
+});
+
+test("with a key per client, readers and merge rules follow the renamed keys", () => {
+  const reader = { session: "reader", site: "tokyo", everyMs: 500, mix: { get: 1 }, keys: ["pizza"] };
+  const rekeyed = withKeyPerClient({
+    ...firstRun,
+    cluster: { mode: "active-active", merge: "app", app: { rules: [{ key: "pizza", rule: "sum" }] } },
+    traffic: [...(firstRun.traffic ?? []).slice(0, 2), reader],
+  });
+  expect(rekeyed?.traffic?.flatMap(({ keys }) => keys)).toEqual(["pizza/1", "pizza/2", "pizza/1"]);
+  expect(rekeyed?.cluster?.app?.rules).toEqual([{ key: "pizza/*", rule: "sum" }]);
+});
+
+test("the workload is described from the scenario", () => {
+  const sentence = (scenario: Script) => describeWorkload(workloadOf(scenario));
+  const rekeyed = must(withKeyPerClient(firstRun), "a shared key");
+  expect(sentence(firstRun)).toBe("5 clients increment one shared key (read-modify-write).");
+  expect(sentence(rekeyed)).toBe(
+    "5 clients increment 5 keys (read-modify-write). No two clients write to the same key.",
+  );
+  expect(sentence({ ...firstRun, traffic: [] })).toBe("no client operations.");
+  expect(withKeyPerClient(rekeyed)).toBeNull();
+});
