@@ -1,7 +1,7 @@
 import { createPortal } from "react-dom";
-import { exampleQuery, type Term } from "@/lib/glossary/term";
+import { exampleUrl, type Term } from "@/lib/glossary/term";
 import { Button } from "../_kit/button";
-import { pageAt } from "../_kit/pages";
+import { outageAt, pageAt } from "../_kit/pages";
 
 function showModal(dialog: HTMLDialogElement | null): void {
   if (dialog?.open === false) dialog.showModal();
@@ -31,7 +31,7 @@ export function DefinitionDialog({ term, onClose }: { readonly term: Term; reado
         {/* A new tab, because leaving a seat's page would crash its site. */}
         {solo !== "" && (
           <a
-            href={solo + exampleQuery(term)}
+            href={exampleUrl(term, solo, outageAt)}
             target="_blank"
             rel="noreferrer"
             className="underline underline-offset-4"

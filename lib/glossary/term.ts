@@ -7,12 +7,16 @@ export type Term = {
   /** Abbreviations, other names and close relatives under which students will meet the concept. */
   readonly synonyms: readonly string[];
   /** A bundled run that shows the concept. */
-  readonly example: { readonly scenario: string } | { readonly lesson: string; readonly act: string };
+  readonly example:
+    | { readonly scenario: string }
+    | { readonly lesson: string; readonly act: string }
+    | { readonly outage: string };
 };
 
-/** The query string that opens a term's example in `/solo`. */
-export function exampleQuery({ example }: Term): string {
+/** The address of a term's example. The caller says where the pages are, since a static export moves them. */
+export function exampleUrl({ example }: Term, solo: string, outageAt: (id: string) => string): string {
+  if ("outage" in example) return outageAt(example.outage);
   return "scenario" in example
-    ? `?scenario=${example.scenario}`
-    : `?lesson=${example.lesson}&act=${example.act}`;
+    ? `${solo}?scenario=${example.scenario}`
+    : `${solo}?lesson=${example.lesson}&act=${example.act}`;
 }

@@ -1,5 +1,5 @@
 import { glossarySections } from "@/lib/glossary/glossary";
-import { exampleQuery, type Term } from "@/lib/glossary/term";
+import { exampleUrl, type Term } from "@/lib/glossary/term";
 import { plain, table } from "./markdown";
 
 export function glossaryTables(): string {
@@ -12,6 +12,6 @@ function rowOf(term: Term): string[] {
   const synonyms = term.synonyms.length > 0 ? `See also: ${plain(term.synonyms.join(", "))}. ` : "";
   return [
     `<a id="${term.id}"></a>${plain(term.name)}`,
-    `${plain(term.definition)} <small>${synonyms}[Watch an example](/solo${exampleQuery(term)})</small>`,
+    `${plain(term.definition)} <small>${synonyms}[Watch an example](${exampleUrl(term, "/solo", (id) => `/news/${id}`)})</small>`,
   ];
 }

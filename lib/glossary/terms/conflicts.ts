@@ -36,7 +36,7 @@ export const conflictsTerms = [
     definition:
       "One counter per site, which shows whether one write had seen another or the two were concurrent.",
     synonyms: ["vector clock"],
-    example: { scenario: "a8-siblings" },
+    example: { lesson: "clocks", act: "version-vectors" },
   },
   {
     id: "siblings",
@@ -80,5 +80,36 @@ export const conflictsTerms = [
     definition: "A clock that follows real time but never falls behind a timestamp that it has seen.",
     synonyms: ["HLC"],
     example: { scenario: "fast-clock-lww-hlc" },
+  },
+  {
+    id: "monotonic-clock",
+    name: "Monotonic clock",
+    definition:
+      "A clock that never goes backwards, unlike the time of day, so it is safe for measuring durations.",
+    synonyms: [],
+    example: { outage: "cloudflare-2017" },
+  },
+  {
+    id: "three-way-merge",
+    name: "Three-way merge",
+    definition:
+      "Comparing two versions with their common ancestor, to find out what each side added or removed.",
+    synonyms: [],
+    example: { lesson: "write-your-own-merge", act: "your-merge-runs" },
+  },
+  {
+    id: "race-condition",
+    name: "Race condition",
+    definition:
+      "A bug in which the result depends on the order in which concurrent operations happen to run.",
+    synonyms: ["check-then-act"],
+    example: { outage: "amazon-2025" },
+  },
+  {
+    id: "compare-and-swap",
+    name: "Compare-and-swap",
+    definition: "An atomic write that succeeds only if the value is still the one that the client expects.",
+    synonyms: ["CAS", "conditional write"],
+    example: { outage: "amazon-2025" },
   },
 ] as const satisfies readonly Term[];

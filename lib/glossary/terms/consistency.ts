@@ -112,4 +112,26 @@ export const consistencyTerms = [
     synonyms: ["idempotent", "idempotency key"],
     example: { scenario: "a21-prevented" },
   },
+  {
+    id: "partial-partition",
+    name: "Partial partition",
+    definition: "Two servers cannot reach each other, while a third can still reach both.",
+    synonyms: [],
+    example: { outage: "cloudflare-2020" },
+  },
+  {
+    id: "pre-vote",
+    name: "Pre-vote",
+    definition:
+      "A Raft server checks that it could win before it starts an election, so it cannot disrupt a healthy leader.",
+    synonyms: [],
+    example: { outage: "cloudflare-2020" },
+  },
+  {
+    id: "invariant",
+    name: "Invariant",
+    definition: "A rule that the data must always satisfy, such as one owner per seat.",
+    synonyms: [],
+    example: { lesson: "carts", act: "one-seat-two-owners" },
+  },
 ] as const satisfies readonly Term[];

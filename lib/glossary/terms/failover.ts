@@ -138,4 +138,35 @@ export const failoverTerms = [
     synonyms: ["reverse proxy"],
     example: { lesson: "routing", act: "by-proxy" },
   },
+  {
+    id: "fault-tolerance",
+    name: "Fault tolerance",
+    definition:
+      "The ability to keep working despite failures: a majority-based cluster needs 2f + 1 servers to survive f.",
+    synonyms: [],
+    example: { lesson: "consensus", act: "five-lose-two" },
+  },
+  {
+    id: "failure-domain",
+    name: "Failure domain",
+    definition:
+      "A group of servers that one fault can take down together, because they share power or a network.",
+    synonyms: ["correlated failure"],
+    example: { outage: "pagerduty-2013" },
+  },
+  {
+    id: "grey-failure",
+    name: "Grey failure",
+    definition: "A server stops doing useful work but still looks healthy to its monitoring.",
+    synonyms: ["gray failure"],
+    example: { outage: "stripe-2019" },
+  },
+  {
+    id: "stale-connection",
+    name: "Stale connection",
+    definition:
+      "A connection that stays open to the old primary after a failover, until the client reconnects.",
+    synonyms: [],
+    example: { lesson: "routing", act: "open-connection" },
+  },
 ] as const satisfies readonly Term[];

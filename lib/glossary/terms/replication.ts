@@ -94,4 +94,11 @@ export const replicationTerms = [
     synonyms: [],
     example: { lesson: "they-made-the-news", act: "gitlab-2017" },
   },
+  {
+    id: "bootstrapping",
+    name: "Bootstrapping",
+    definition: "Copying the existing data to a new replica before it starts to serve requests.",
+    synonyms: ["initial sync", "full resynchronisation"],
+    example: { outage: "monzo-2019" },
+  },
 ] as const satisfies readonly Term[];
