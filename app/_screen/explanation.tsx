@@ -5,6 +5,7 @@ import type { PodPicture } from "@/lib/protocol/lab/picture";
 import { cx } from "../_kit/cx";
 import { ClockPicture } from "../_seat/lost/clock-picture";
 import type { NameOf } from "../_site/names";
+import { VersionVectors } from "./version-vectors";
 import { countWord } from "./words";
 
 /** Why an act came out as it did, as one picture; null where its figures say it all. */
@@ -14,6 +15,7 @@ export function explanationOf(
   pod: PodPicture | null,
   nameOf: NameOf,
 ): ReactNode {
+  if (result.concurrent !== undefined) return <VersionVectors writes={result.concurrent} nameOf={nameOf} />;
   const clock = clockOf(result, nameOf);
   if (clock !== null || pod === null) return clock;
   const { mode, quorum } = pod.view.cluster;

@@ -22,6 +22,10 @@ export function resultHeadline(
 ): Sentences {
   const [cost, kept] = failoverHeadline(result, unit);
   const { fastClock, leaderChanges, sides = [] } = result;
+  if (result.concurrent !== undefined) {
+    const values = listed(result.concurrent.siblings.map(({ value }) => String(value)));
+    return [`${values} were concurrent.`, "Both were kept, as siblings."];
+  }
   const own = ownAnswer(id, result);
   if (fastClock !== undefined) {
     const clock = `${nameOf(fastClock.site)}’s clock was ${Math.round(fastClock.aheadMs / 1000)} s fast.`;

@@ -15,6 +15,7 @@ import type { WinnerOver } from "../writes/winners";
 import type { CityCounts } from "./by-city";
 import { lostBySide, mergesOf, type Saved, sidesOfCut, takenOutOf } from "./by-side";
 import { causeOf, heldBack } from "./causes";
+import { concurrentWritesOf } from "./concurrent-writes";
 import { fastClockOf } from "./fast-clock";
 import type { Steps } from "./phases";
 import { type Service, shareOf } from "./service";
@@ -79,6 +80,10 @@ export function actFiguresOf(evidence: ActEvidence, nowMs: number): ActFigures {
     ...{ fast: cuts.fast(), losses: evidence.losses, rule },
     ...{ saved: saved.keys(), write: judge.write },
   });
+  const concurrent =
+    rule === "siblings" &&
+    lostWrites === 0 &&
+    concurrentWritesOf([...saved.keys()].flatMap((op) => judge.write(op) ?? []));
   const savedAt = (op: string) => saved.get(op)?.servedBy ?? "";
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
   return {
@@ -94,6 +99,7 @@ export function actFiguresOf(evidence: ActEvidence, nowMs: number): ActFigures {
       ...{ staleReads, reads, conflicts: silentConflicts, writeP50Ms: served.writeP50Ms, refused, atOnce },
       ...distanceOf(saved),
       ...{ sides, gone: [...cuts.gone()], ...(fastClock !== null && { fastClock }) },
+      ...(concurrent && { concurrent }),
       merges: mergesOf(cut, { saved, gone, stranded, rule, keptUnderLww: votes.kept }),
     },
     measures: {

@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { siteIdSchema } from "../ids";
 import { limits } from "../limits";
+import { concurrentWritesSchema } from "./concurrent-writes";
 import { measureNames } from "./measures";
 
 /** The steps of every act, in order. */
@@ -129,6 +130,7 @@ export const actResultSchema = z.object({
       learned: z.optional(z.object({ site: siteIdSchema, atMs: z.number(), seenMs: z.number() })),
     }),
   ),
+  concurrent: z.optional(concurrentWritesSchema),
   /** The same votes under each rule, where the act counted votes in a cut network. */
   merges: z.nullable(
     z.object({
