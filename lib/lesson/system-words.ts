@@ -42,6 +42,7 @@ function specialOf({
   quorum,
   detector,
   failover,
+  fencing,
   readFrom,
   ack,
   route,
@@ -50,6 +51,7 @@ function specialOf({
   if (mode === "active-active") return ruleFacts[merge ?? "lww"].plainly;
   if (quorum?.sloppy === true) return "sloppy quorum";
   if (quorum?.r !== undefined) return quorum.r === "majority" ? "majority reads" : `R = ${quorum.r}`;
+  if (fencing?.length === 0) return "no fencing";
   if (failover === "manual") return "manual failover";
   if (ack === "remote-apply") return "remote apply";
   if (readFrom !== undefined) return readWords(readFrom);

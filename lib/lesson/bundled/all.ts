@@ -16,6 +16,7 @@ import { ownMerge } from "./own-merge";
 import { ownWrites } from "./own-writes";
 import { quorums } from "./quorums";
 import { routing } from "./routing";
+import { splitBrain } from "./split-brain";
 
 const played = [gitlab2017, stripe2019, github2018, cloudflare2017] as const;
 
@@ -23,11 +24,11 @@ const played = [gitlab2017, stripe2019, github2018, cloudflare2017] as const;
 const theyMadeTheNews: BundledLesson = {
   id: "they-made-the-news",
   group: "In production",
-  card: { title: "They made the news", line: "Incidents at GitLab, Stripe, GitHub and Cloudflare" },
+  card: { title: "Real outages", line: "Incidents at GitLab, Stripe, GitHub and Cloudflare" },
   lesson: {
-    name: "They made the news",
+    name: "Real outages",
     minutes: 30,
-    topics: ["Post-mortems", "Backup", "Majority", "Network partition", "Split brain", "Clock skew"],
+    topics: ["Post-mortems", "Backup", "Majority", "Network partition", "Grey failure", "Monotonic clock"],
     objectives: [
       "Trace a real outage back to the mechanism that failed.",
       "Propose a change that would have prevented it.",
@@ -50,6 +51,7 @@ export const bundledLessons: readonly BundledLesson[] = [
   quorums,
   consensus,
   detectors,
+  splitBrain,
   ownWrites,
   routing,
   carts,

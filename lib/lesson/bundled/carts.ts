@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
 
 const seats: ActInput = {
@@ -7,20 +8,22 @@ const seats: ActInput = {
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "book", ask: "Book one of the last seats.", by: "site" },
   say: {
-    predict: "Six seats are left. Every city sells them. Do not book yet.",
-    break: "The room is cut in two. Book now!",
-    see: "“Yours”, says your phone. Ask somebody from the other half.",
-    explain: "Both were told “yours”. The later one keeps it, and the other stands at the door.",
+    predict: "Six seats are left, and we run active-active, so every city can sell them. Do not book yet.",
+    break: "The network is partitioned. Book now!",
+    see: "Your phone says the seat is yours. Ask somebody on the other side who has it.",
+    explain:
+      "That is a write conflict. Both bookings were confirmed, then last-write-wins silently dropped the earlier one.",
   },
   predict: {
-    ask: "Both halves sell the same last seats. Does everybody who booked have one?",
+    ask: "Both sides of a partition sell the same seats. Does everybody who booked get a seat?",
     answers: ["Yes", "No"],
-    whyNot: ["Neither half could ask the other whether a seat was taken.", ""],
+    whyNot: ["Neither side could check what the other had sold.", ""],
     truth: { metric: "lostBySide", upTo: [0, 3] },
   },
   break: [{ do: "partition", groups: [["$few"]] }],
   seeMs: 15_000,
   result: "merge",
+  takeaway: takeawayFor("write-conflict"),
   expect: [{ metric: "lostBySide", atLeast: 1 }],
 };
 
@@ -33,17 +36,19 @@ const oneOwner: ActInput = {
   cities: 5,
   task: { ...seats.task, by: "route" },
   predict: {
-    ask: "The room is cut, and three of five must agree to each sale. Does everybody who booked have a seat?",
+    ask: "During a partition, three of five cities must agree to each sale. Does everybody who booked get a seat?",
     answers: ["Yes", "No"],
     whyNot: ["", "Three of five agreed to each sale: no seat was sold twice."],
     truth: { metric: "lostBySide", upTo: [0, 3] },
   },
   say: {
-    predict: "The same seats. Now three of five cities must agree before a seat is sold.",
-    break: "The room is cut again. Book now!",
-    see: "Some of you wait, and some are told that it is taken.",
-    explain: "Nobody stands at the door. Some never got as far as the door.",
+    predict: "The same seats, now with consensus: three of five cities must agree before a seat is sold.",
+    break: "The network is partitioned again. Book now!",
+    see: "Some of you have to wait, and some are told that the seat is taken.",
+    explain:
+      "No seat was sold twice, but some of you could not book at all. We chose consistency over availability.",
   },
+  takeaway: takeawayFor("linearizability"),
   expect: [
     { metric: "lostBySide", equals: 0 },
     { metric: "lostWrites", equals: 0 },
@@ -52,25 +57,28 @@ const oneOwner: ActInput = {
 
 const oneCart: ActInput = {
   id: "one-cart-two-halves",
-  title: "One cart, two halves",
+  title: "One cart, two versions",
   minutes: 4,
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "cart", ask: "Pack for our trip.", by: "site" },
   say: {
-    predict: "We go on a trip, with one cart for all of us. Of two carts the shop keeps the later one.",
-    break: "The room is cut in two. Keep packing.",
-    see: "Two carts by now. Remember what is in yours.",
-    explain: "One half packed for nothing. The shop kept the later cart, whole.",
+    predict:
+      "We all share one shopping cart for a trip. When two versions conflict, the shop keeps the later one.",
+    break: "The network is partitioned. Keep adding items.",
+    see: "There are now two versions of the cart. Remember what is in yours.",
+    explain:
+      "Those are lost updates. The cart is stored as one value, so the later version overwrote the other side’s changes.",
   },
   predict: {
-    ask: "Both halves go on packing, and the later cart is kept. What is in it when they meet again?",
-    answers: ["What both have packed", "What one half has packed"],
+    ask: "Both sides keep adding items, and the last write wins. What is in the cart after the partition heals?",
+    answers: ["Both sides’ items", "Only one side’s items"],
     whyNot: ["The cart is one value: the later one replaced the other.", ""],
     truth: { metric: "lostBySide", upTo: [0, 3] },
   },
   break: [{ ...onceBegun, do: "partition", groups: [["$few"]] }],
   seeMs: 15_000,
   result: "merge",
+  takeaway: takeawayFor("lost-update"),
   expect: [
     { metric: "lostBySide", atLeast: 1 },
     { check: "convergence", verdict: "holds" },
@@ -78,22 +86,22 @@ const oneCart: ActInput = {
 };
 
 const whereIsTheTent: Question = {
-  ask: "One half takes the tent out, and later the other puts bread in. What becomes of the tent?",
-  answers: ["It stays out", "It is back"],
+  ask: "One side removes the tent. Later, the other side adds bread. What happens to the tent when they merge?",
+  answers: ["It stays out", "It comes back"],
   truth: { metric: "lostShare", upTo: [0, 1] },
 };
 
 const tentIsBack: ActInput = {
   id: "the-tent-is-back",
-  title: "The tent is back",
+  title: "Deleting during a partition",
   minutes: 3,
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "none", ask: "Watch your cart." },
   say: {
-    predict: "One cart for a trip: a tent and a rope. Of two carts the shop keeps the later one.",
-    break: "The room is cut. One half takes the tent out, the other puts bread in.",
-    see: "Two carts. Now they meet.",
-    explain: "The later cart had never heard that the tent was out. It replaced the other one, whole.",
+    predict: "The cart holds a tent and a rope. Conflicts are resolved by last-write-wins.",
+    break: "The network is partitioned. One side removes the tent, and the other adds bread.",
+    see: "There are two versions of the cart. Watch what happens when the partition heals.",
+    explain: "The side that wrote last never saw the deletion. Its whole cart won, so the tent came back.",
   },
   predict: {
     ...whereIsTheTent,
@@ -126,6 +134,7 @@ const tentIsBack: ActInput = {
   ],
   seeMs: 5000,
   result: "merge",
+  takeaway: takeawayFor("lww"),
   expect: [
     { metric: "lostShare", atLeast: 0.1 },
     { key: "cart", everywhere: ["Bread", "Rope", "Tent"] },
@@ -135,19 +144,22 @@ const tentIsBack: ActInput = {
 const tentStaysOut: ActInput = {
   ...tentIsBack,
   id: "the-tent-stays-out",
-  title: "The tent stays out",
+  title: "Deleting from a CRDT set",
   minutes: 3,
   cluster: { mode: "active-active", merge: "crdt" },
   predict: {
     ...whereIsTheTent,
-    whyNot: ["", "The cart remembers what was taken out, and merges that, too."],
+    whyNot: ["", "The set records the removal, and merges that too."],
   },
   say: {
-    predict: "The same cart, but it remembers what was put in by whom, and what was taken out.",
-    break: "The same cut, the same tent.",
-    see: "Two carts. Now they meet.",
-    explain: "The cart knew that the tent which was taken out is the tent that the others still had.",
+    predict:
+      "Now the cart is a CRDT set. It tags each addition, and records which additions have been removed.",
+    break: "The same partition: one side removes the tent, and the other adds bread.",
+    see: "There are two versions of the cart. Watch what happens when the partition heals.",
+    explain:
+      "This is an observed-remove set. It knew that the other side’s tent was the one already removed, so both changes survived.",
   },
+  takeaway: takeawayFor("crdt"),
   expect: [
     { metric: "lostShare", equals: 0 },
     { key: "cart", everywhere: ["Bread", "Rope"] },
@@ -163,15 +175,18 @@ const lastTickets: ActInput = {
   cluster: { mode: "active-active", merge: "bounded" },
   task: { do: "none", ask: "Watch the tickets." },
   say: {
-    predict: "24 tickets, and every city holds its share of them. Each half wants to sell 20.",
-    break: "The room is cut. Both halves sell. Compare your number with the other half’s.",
-    see: "Each half has sold 6, and asks for 14 more. Does your number fall?",
-    explain: "Whoever sells only its own share never sells too much, and sometimes refuses too early.",
+    predict:
+      "There are 24 tickets, and each city holds a share of them in escrow. Each side will try to sell 20.",
+    break:
+      "The network is partitioned, and both sides are selling. Compare your count with the other side’s.",
+    see: "Each side has sold 6 and now tries to sell 14 more. Does your count go down?",
+    explain:
+      "Each side sells only its own share, so we never oversell. But a sale may be rejected while tickets remain elsewhere.",
   },
   predict: {
-    ask: "Each half wants to sell 20 of the last 24 tickets. What happens?",
-    answers: ["Both sell 20", "Somebody is refused"],
-    whyNot: ["That makes 40 tickets, and there are 24.", ""],
+    ask: "Each side of a partition tries to sell 20 of the last 24 tickets. What happens?",
+    answers: ["Both sell 20", "Some sales are rejected"],
+    whyNot: ["That would take 40 tickets, and there are only 24.", ""],
     truth: { metric: "refusedShare", upTo: [0, 1] },
   },
   break: [
@@ -185,15 +200,16 @@ const lastTickets: ActInput = {
   ],
   seeMs: 8000,
   result: "merge",
+  takeaway: takeawayFor("escrow"),
   expect: [{ metric: "refusedShare", atLeast: 0.2 }],
 };
 
 export const carts: BundledLesson = {
   id: "carts",
   group: "Many primaries",
-  card: { title: "The last seat, sold twice", line: "Carts, counters, overselling" },
+  card: { title: "Conflicts and CRDTs", line: "Carts, counters, overselling" },
   lesson: {
-    name: "The last seat, sold twice",
+    name: "Conflicts and CRDTs",
     minutes: 20,
     topics: [
       "Write conflict",

@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
 
 const fast = { do: "clock", site: "$random", skewMs: 5000 } as const;
@@ -9,17 +10,19 @@ const oneFastClock: ActInput = {
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "vote", ask: "Pizza on Friday?", by: "site" },
   say: {
-    predict: "Every city takes votes and stamps them with its own clock. The latest stamp wins.",
-    break: "I have put one laptop’s clock five seconds ahead. Keep voting.",
-    see: "Nothing is cut, nobody is down. Watch your votes anyway.",
-    explain: "One city wrote in the future, and the present could not win against it.",
+    predict:
+      "Every city accepts votes and timestamps them with its own clock. In a conflict, the latest timestamp wins.",
+    break: "I have set one city’s clock five seconds ahead. Keep voting.",
+    see: "There is no partition and no crash. Watch what happens to your votes anyway.",
+    explain:
+      "That is clock skew. One city’s timestamps were in the future, so its writes beat newer writes from everybody else.",
   },
   predict: {
-    ask: "One clock is five seconds fast. Whose votes suffer?",
+    ask: "One city’s clock is five seconds fast. Whose votes get lost?",
     answers: ["Nobody’s", "That city’s own", "Everybody else’s"],
     whyNot: [
-      "Some newer votes had older stamps, and lost.",
-      "Its votes carry the latest stamps, and the latest stamp wins.",
+      "Some newer votes had earlier timestamps, so they lost.",
+      "Its votes have the latest timestamps, so they win.",
       "",
     ],
     // No share of lost votes shows that the fast city lost its own: that answer gets no room.
@@ -28,11 +31,12 @@ const oneFastClock: ActInput = {
   break: [{ ...onceBegun, ...fast }],
   seeMs: 15_000,
   result: "merge",
+  takeaway: takeawayFor("clock-skew"),
   expect: [{ metric: "lostShare", atLeast: 0.25 }],
 };
 
 const whichPrice: Question = {
-  ask: "The first branch’s clock is five seconds fast. It saves a price, then the next one does. Which stands?",
+  ask: "A branch whose clock is five seconds fast sets a price. Then another branch changes it. Which price wins?",
   answers: ["The newer one", "The older one"],
   truth: { metric: "lostShare", upTo: [0, 1] },
 };
@@ -44,14 +48,15 @@ const oldPrice: ActInput = {
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "none", ask: "What does it cost?" },
   say: {
-    predict: "A shop changes its price. A moment later another branch changes it again.",
-    break: "The first branch’s clock is fast. Both prices are saved.",
+    predict: "One branch of a shop sets a price. A moment later, another branch changes it.",
+    break: "The first branch’s clock is fast. Both writes are acknowledged.",
     see: "Look at the price in your city. Which one is it?",
-    explain: "“The last write wins” means the last by the clock. Ask whose clock.",
+    explain:
+      "In last-write-wins, “last” means the highest timestamp. With clock skew, that may not be the most recent write.",
   },
   predict: {
     ...whichPrice,
-    whyNot: ["The older price has the later stamp, and the stamp decides.", ""],
+    whyNot: ["The older price has the later timestamp, so it wins.", ""],
   },
   break: [
     fast,
@@ -73,6 +78,7 @@ const oldPrice: ActInput = {
   ],
   seeMs: 10_000,
   result: "merge",
+  takeaway: takeawayFor("lww"),
   expect: [
     { metric: "lostShare", atLeast: 0.4, atMost: 0.6 },
     { key: "price", everywhere: "the older one" },
@@ -83,36 +89,82 @@ const oldPrice: ActInput = {
 const clocksThatLearn: ActInput = {
   ...oldPrice,
   id: "clocks-that-learn",
-  title: "Clocks that learn",
+  title: "Hybrid logical clocks",
   minutes: 6,
   cluster: { mode: "active-active", merge: "lww-hlc" },
-  predict: { ...whichPrice, whyNot: ["", "The next branch had seen that stamp, and chose a later one."] },
+  predict: { ...whichPrice, whyNot: ["", "The second branch saw that timestamp and chose a later one."] },
   say: {
     predict:
-      "Now a clock that hears of a later time goes on from there. No stamp is older than what it replaces.",
-    break: "The same trouble: the first branch’s clock is fast, and both prices are saved.",
+      "Now we use hybrid logical clocks. A city that sees a timestamp ahead of its own clock counts on from there.",
+    break: "The same fault: the first branch’s clock is fast, and both writes are acknowledged.",
     see: "Look at the price in your city. Which one is it now?",
-    explain: "Nobody needs to know what time it is. It is enough to know what came after what.",
+    explain:
+      "The clock is still wrong, but causal order is preserved: a write gets a later timestamp than every write it has seen.",
   },
+  takeaway: takeawayFor("hybrid-logical-clock"),
   expect: [
     { metric: "lostShare", equals: 0 },
     { key: "price", everywhere: "the newer one" },
   ],
 };
 
+/** A write replaces only the versions that its client has read, so each branch reads the price first. */
+function changePrice(session: string, site: "$few" | "$many", value: number) {
+  return [
+    { afterMs: 2000, do: "op", session, site, op: { f: "get", key: "price" } },
+    { afterMs: 1500, do: "op", session, site, op: { f: "put", key: "price", value } },
+  ] as const;
+}
+
+const versionVectors: ActInput = {
+  id: "version-vectors",
+  title: "Version vectors",
+  minutes: 6,
+  cluster: { mode: "active-active", merge: "siblings" },
+  task: oldPrice.task,
+  say: {
+    predict:
+      "Timestamps cannot show that two writes were concurrent. So now each write carries a version vector: one counter per city.",
+    break:
+      "The price starts at 10. During a partition, one branch changes it to 12, and then another changes it to 15.",
+    see: "Compare prices with somebody on the other side. Then watch your phone as the partition heals.",
+    explain:
+      "Both vectors include the old price’s, so 10 is replaced. Neither includes the other, so the application must choose 12 or 15.",
+  },
+  predict: {
+    ask: "During a partition, one side sets the price to 12. Later, the other sets it to 15. Which price is kept?",
+    answers: ["Both 12 and 15", "Only 15, the later one"],
+    whyNot: ["", "Its writer had not seen 12, so it cannot replace it."],
+    truth: { metric: "lostShare", upTo: [0, 1] },
+  },
+  break: [
+    { do: "op", session: "first-branch", site: "$few", op: { f: "put", key: "price", value: 10 } },
+    { afterMs: 4000, when: { saved: 1, byMs: 8000 }, do: "partition", groups: [["$few"]] },
+    ...changePrice("first-branch", "$few", 12),
+    ...changePrice("next-branch", "$many", 15),
+  ],
+  seeMs: 8000,
+  result: "merge",
+  takeaway: takeawayFor("version-vector"),
+  expect: [
+    { metric: "lostShare", equals: 0 },
+    { check: "convergence", verdict: "holds" },
+  ],
+};
+
 export const clocks: BundledLesson = {
   id: "clocks",
   group: "Many primaries",
-  card: { title: "Whose clock is right?", line: "Clock skew, hybrid clocks, version vectors" },
+  card: { title: "Clocks and last-write-wins", line: "Clock skew, hybrid clocks, version vectors" },
   lesson: {
-    name: "Whose clock is right?",
-    minutes: 25,
+    name: "Clocks and last-write-wins",
+    minutes: 27,
     topics: ["Clock skew", "Last-write-wins", "Hybrid logical clock", "Version vector", "Siblings"],
     objectives: [
       "Explain how clock skew makes last-write-wins discard newer data.",
       "Describe how a hybrid logical clock preserves causal order.",
       "Compare two version vectors to tell whether two writes were concurrent.",
     ],
-    acts: [oneFastClock, oldPrice, clocksThatLearn],
+    acts: [oneFastClock, oldPrice, clocksThatLearn, versionVectors],
   },
 };

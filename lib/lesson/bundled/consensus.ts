@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, type BundledLesson, onceBegun } from "./bundled-lesson";
 
 const common = {
@@ -10,28 +11,31 @@ const common = {
 const leaderWithTheFew: ActInput = {
   ...common,
   id: "leader-with-the-few",
-  title: "The leader is with the few",
+  title: "The leader in the minority",
   minutes: 5,
   cities: 5,
   say: {
-    predict: "Five cities decide together: a vote counts when three have it. One of them leads.",
-    break: "The leader and one more are cut off from the other three.",
-    see: "Two sides. Who leads where?",
-    explain: "The old leader had no majority behind it. The three chose another, and nothing was lost.",
+    predict:
+      "Five cities run Raft. One is the leader, and a write is committed once three of the five have it.",
+    break: "A partition separates the leader and one follower from the other three.",
+    see: "Look at both sides. Which one has a working leader?",
+    explain:
+      "Without a majority, the old leader could not commit. The other three elected a new leader, and nothing was lost.",
   },
   predict: {
-    ask: "The leader and one more city are cut off from three. How many sides can save?",
+    ask: "The leader and one follower are cut off from the other three. How many sides can write?",
     answers: ["Neither", "One", "Both"],
     whyNot: [
-      "Three of five are a majority, and choose a new leader.",
+      "Three of five is a majority, which elects a new leader.",
       "",
-      "Two of five are no majority, even with the leader.",
+      "Two of five is a minority, even with the leader.",
     ],
     truth: { metric: "sidesThatSaved", upTo: [0, 1, 2] },
   },
   break: [{ ...onceBegun, do: "partition", groups: [["$few"]] }],
   seeMs: 15_000,
   result: "failover",
+  takeaway: takeawayFor("consensus"),
   expect: [
     { metric: "sidesThatSaved", equals: 1 },
     { metric: "lostWrites", equals: 0 },
@@ -41,21 +45,21 @@ const leaderWithTheFew: ActInput = {
 const twoHalves: ActInput = {
   ...common,
   id: "two-halves",
-  title: "Two halves",
+  title: "An even split",
   minutes: 4,
   cities: 4,
   say: {
-    predict: "Four cities decide now. The cut leaves two here and two there.",
-    break: "Two and two. Keep voting.",
-    see: "Every city works. Nobody can vote.",
-    explain: "Half is not a majority. An even number buys you nothing.",
+    predict: "Now the cluster has four members, and the partition will leave two on each side.",
+    break: "The cluster is split down the middle. Keep voting.",
+    see: "Every server is up, yet nobody can write.",
+    explain: "Half is not a majority, so both sides stopped. An odd-sized cluster cannot split evenly.",
   },
   predict: {
-    ask: "Two halves of the same size. How many of them go on?",
+    ask: "Four cities split into two equal halves. How many sides can write?",
     answers: ["Neither", "One", "Both"],
     whyNot: [
       "",
-      "The leader’s half stops too: two of four are no majority.",
+      "Even with the leader, two of four is not a majority.",
       "A majority of four is three, and each half has two.",
     ],
     truth: { metric: "sidesThatSaved", upTo: [0, 1, 2] },
@@ -63,6 +67,7 @@ const twoHalves: ActInput = {
   break: [{ ...onceBegun, do: "partition", groups: [["$few"]] }],
   seeMs: 13_000,
   result: "failover",
+  takeaway: takeawayFor("majority"),
   expect: [
     { metric: "sidesThatSaved", equals: 0 },
     { metric: "downMs", atLeast: 10_000 },
@@ -72,19 +77,19 @@ const twoHalves: ActInput = {
 const fourLoseTwo: ActInput = {
   ...common,
   id: "four-lose-two",
-  title: "Four lose two",
+  title: "Two of four crash",
   minutes: 4,
   cities: 4,
   say: {
-    predict: "Four servers instead of three: that must be safer. Two of them will die.",
-    break: "The leader and one more are gone.",
-    see: "Two are left. Can they decide?",
-    explain: "Two of four is not a majority. Four survive as many deaths as three: one.",
+    predict: "Four servers sound safer than three. Let’s crash two of them and find out.",
+    break: "The leader and one follower have crashed.",
+    see: "Two servers are left. Can they elect a leader?",
+    explain: "Two of four is not a majority. Four servers tolerate one failure, exactly as three do.",
   },
   predict: {
-    ask: "Two of four cities die. How long can nobody vote?",
-    answers: ["Until they are back", "A few seconds"],
-    whyNot: ["", "Choosing a leader takes three of four, and two are left."],
+    ask: "Two of four cities crash, including the leader. How long is the outage?",
+    answers: ["Until they restart", "A few seconds"],
+    whyNot: ["", "An election needs three of four, and two are left."],
     truth: { metric: "sidesThatSaved", upTo: [0, 1] },
   },
   break: [
@@ -93,6 +98,7 @@ const fourLoseTwo: ActInput = {
   ],
   seeMs: 13_000,
   result: "failover",
+  takeaway: takeawayFor("fault-tolerance"),
   expect: [
     { metric: "sidesThatSaved", equals: 0 },
     { metric: "downMs", atLeast: 11_000 },
@@ -102,20 +108,22 @@ const fourLoseTwo: ActInput = {
 const fiveLoseTwo: ActInput = {
   ...fourLoseTwo,
   id: "five-lose-two",
-  title: "Five lose two",
+  title: "Two of five crash",
   cities: 5,
   say: {
-    predict: "One city more. Again two of them will die, the leader among them.",
-    break: "The leader and one more are gone.",
-    see: "Three are left. Watch them choose.",
-    explain: "Three of five is a majority. The fifth city is the one that mattered.",
+    predict: "Now we have five servers. Again two will crash, including the leader.",
+    break: "The leader and one follower have crashed.",
+    see: "Three servers are left. Watch the election.",
+    explain:
+      "Three of five is a majority. To tolerate f failures you need 2f + 1 servers, which is why clusters have an odd size.",
   },
   predict: {
-    ask: "Two of five cities die. How long can nobody vote?",
-    answers: ["Until they are back", "A few seconds"],
-    whyNot: ["Three of five are left, enough to choose a leader.", ""],
+    ask: "Two of five cities crash, including the leader. How long is the outage?",
+    answers: ["Until they restart", "A few seconds"],
+    whyNot: ["Three of five are left, enough to elect a leader.", ""],
     truth: { metric: "sidesThatSaved", upTo: [0, 1] },
   },
+  takeaway: takeawayFor("leader-election"),
   expect: [
     { metric: "sidesThatSaved", equals: 1 },
     { metric: "downMs", atLeast: 2000, atMost: 8000 },
@@ -129,21 +137,21 @@ const leaderFreezes: ActInput = {
   cluster: { preset: "mongodb-replica-set" },
   task: { ...common.task, by: "route" },
   id: "leader-freezes",
-  title: "The leader freezes",
+  title: "The leader pauses",
   minutes: 5,
   cities: 5,
   say: {
     predict:
-      "MongoDB: is it active-active? Count its leaders. One falls asleep, and wakes up believing that it leads.",
-    break: "It sleeps. Keep voting.",
-    see: "It wakes up. Two leaders?",
+      "Is MongoDB active-active? Count its leaders. We will pause the leader, and it will resume thinking it is still in charge.",
+    break: "The leader is paused, as in a long garbage collection. Keep voting.",
+    see: "The old leader has resumed. Do we have two leaders now?",
     explain:
-      "It had to ask a majority before it could say “saved”, and they told it the news. With write concern 1 it would not have asked.",
+      "It needed a majority to acknowledge a write, and they had moved to a newer epoch. With write concern 1 it would not have waited.",
   },
   predict: {
-    ask: "“Saved” means that most cities have it. The old leader wakes up. How many saved votes does that cost?",
-    answers: ["None", "Those that it takes in"],
-    whyNot: ["", "It confirms none: the majority follows another leader."],
+    ask: "A write needs a majority. The old leader resumes after an election. How many saved votes are lost?",
+    answers: ["None", "All that the old leader receives"],
+    whyNot: ["", "It acknowledges none: the majority follows a new leader."],
     truth: { metric: "lostShare", upTo: [0, 1] },
   },
   break: [
@@ -152,6 +160,7 @@ const leaderFreezes: ActInput = {
   ],
   seeMs: 7000,
   result: "failover",
+  takeaway: takeawayFor("epoch"),
   expect: [
     { metric: "lostShare", equals: 0 },
     { metric: "failovers", atLeast: 1 },
@@ -162,9 +171,9 @@ const leaderFreezes: ActInput = {
 export const consensus: BundledLesson = {
   id: "consensus",
   group: "Quorums and consensus",
-  card: { title: "Who may decide?", line: "Majorities, elections, and why clusters have an odd size" },
+  card: { title: "Consensus with Raft", line: "Majorities, elections, and why clusters have an odd size" },
   lesson: {
-    name: "Who may decide?",
+    name: "Consensus with Raft",
     minutes: 22,
     topics: [
       "Consensus",
@@ -184,11 +193,11 @@ export const consensus: BundledLesson = {
   },
   facts: [
     {
-      says: "MongoDB has one primary, and confirms a write once a majority has it: the default write concern since 5.0. With write concern 1 the primary alone is enough, and a failover may roll the write back.",
+      says: "MongoDB has one primary, and acknowledges a write once a majority has it (the default write concern since 5.0). With write concern 1 the primary acknowledges alone, and a failover may roll the write back.",
       source: "MongoDB manual 7.3: default read and write concerns, write concern for replica sets",
     },
     {
-      says: "etcd, too, answers once a majority has a write.",
+      says: "etcd also acknowledges a write once a majority has it.",
       source: "etcd 3.6 documentation: API guarantees",
     },
   ],

@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
 
 /**
@@ -16,14 +17,14 @@ const hiccups: ActInput["break"] = [
 ];
 
 const howOften: Question = {
-  ask: "The leader is well, its line stutters three times. How often does somebody else come to lead?",
+  ask: "The primary is healthy, but its heartbeats drop out three times for 4.5 s. How often do we fail over?",
   answers: ["Never", "Once", "Twice or more"],
   truth: { metric: "failovers", upTo: [0, 1, 1000] },
 };
 
 const nervous: ActInput = {
   id: "nervous",
-  title: "Two seconds of patience",
+  title: "A two-second timeout",
   minutes: 6,
   // No preset: PostgreSQL's Patroni leaves the lead where it is.
   cluster: {
@@ -36,29 +37,31 @@ const nervous: ActInput = {
   traffic: { ratePerSec: 4 },
   say: {
     predict:
-      "Who is silent for two seconds counts as dead, and another leads. Once the first is heard again, it leads again.",
-    break: "The leader is well. Only its line stutters, three times.",
-    see: "Count how often somebody else leads.",
-    explain: "Nobody was ill. The cure was the disease: each change cost more than the silence.",
+      "After two seconds without a heartbeat, we declare the primary dead and fail over. When it reappears, we fail back.",
+    break: "The primary is healthy, but its link to the coordinator will drop out three times.",
+    see: "Count how many times the primary changes.",
+    explain:
+      "Nothing crashed, so every failover was a false alarm that only added disruption. This is called flapping.",
   },
   predict: {
     ...howOften,
     whyNot: [
-      "Two seconds of silence count as death, and it was longer.",
-      "It takes the lead back each time, and loses it again.",
+      "Each gap was longer than the two-second timeout.",
+      "After each failback, the next gap causes another failover.",
       "",
     ],
   },
   break: hiccups,
   seeMs: 5000,
   result: "failover",
+  takeaway: takeawayFor("flapping"),
   expect: [{ metric: "failovers", atLeast: 2 }],
 };
 
 const calm: ActInput = {
   ...nervous,
   id: "calm",
-  title: "Eight seconds of patience",
+  title: "An eight-second timeout",
   minutes: 5,
   cluster: {
     mode: "active-passive",
@@ -69,40 +72,42 @@ const calm: ActInput = {
     ...howOften,
     whyNot: [
       "",
-      "It was silent for 4.5 seconds, and eight were allowed.",
-      "No silence reached eight seconds, so nobody took over.",
+      "Each gap lasted 4.5 seconds, well within the timeout.",
+      "No gap reached eight seconds, so there was no failover.",
     ],
   },
   say: {
-    predict: "The same stutter. This time we wait eight seconds before we judge.",
-    break: "The line stutters again.",
-    see: "Anybody new in the lead?",
-    explain: "Patience is cheap as long as nobody dies.",
+    predict: "The same unreliable link, but now the failure timeout is eight seconds.",
+    break: "The heartbeats are dropping out again.",
+    see: "Has the primary changed?",
+    explain:
+      "A longer timeout rides out a few missed heartbeats. That costs little, as long as nothing really crashes.",
   },
+  takeaway: takeawayFor("heartbeat"),
   expect: [{ metric: "failovers", equals: 0 }],
 };
 
 const patient: ActInput = {
   id: "patient",
-  title: "The same, and a death",
+  title: "A real crash",
   minutes: 6,
   cluster: { preset: "postgres-async", detector: { heartbeatMs: 1000, timeoutMs: 8000 } },
   cities: 5,
   task: { do: "write", ask: "Write a line.", by: "site" },
   traffic: { ratePerSec: 4 },
   say: {
-    predict: "Eight seconds served us well. We keep them.",
-    break: "Now the leader really dies.",
-    see: "Everybody waits, politely.",
+    predict: "The eight-second timeout prevented false failovers, so let’s keep it.",
+    break: "This time the primary really has crashed.",
+    see: "Nobody can write until the timeout expires.",
     explain:
-      "Too nervous convicts the living, too patient waits for the dead. There is no right number, only a price.",
+      "A short timeout causes false failovers, and a long one prolongs real outages. No setting avoids both.",
   },
   predict: {
-    ask: "We wait eight seconds before we judge, and the leader dies. How long can nobody write?",
+    ask: "The failure timeout is eight seconds, and the primary crashes. How long is the outage?",
     answers: ["A moment", "About four seconds", "About eight seconds"],
     whyNot: [
-      "Nobody takes over before eight seconds of silence.",
-      "Silence is no proof: the full eight seconds have to pass.",
+      "Failover starts only after eight seconds without a heartbeat.",
+      "A crash looks like a delay until the timeout expires.",
       "",
     ],
     truth: { metric: "downMs", upTo: [2000, 6000, 60_000] },
@@ -110,15 +115,16 @@ const patient: ActInput = {
   break: [{ ...onceBegun, do: "crash", site: "$leader" }],
   seeMs: 15_000,
   result: "failover",
+  takeaway: takeawayFor("failure-detector"),
   expect: [{ metric: "downMs", atLeast: 6500, atMost: 12_000 }],
 };
 
 export const detectors: BundledLesson = {
   id: "detectors",
   group: "One primary",
-  card: { title: "Dead, or only quiet?", line: "Heartbeats, timeouts, false failovers" },
+  card: { title: "Failure detection", line: "Heartbeats, timeouts, false failovers" },
   lesson: {
-    name: "Dead, or only quiet?",
+    name: "Failure detection",
     minutes: 18,
     topics: ["Failure detector", "Heartbeat", "Flapping", "Failover", "Failback", "RTO"],
     objectives: [
@@ -129,7 +135,7 @@ export const detectors: BundledLesson = {
   },
   facts: [
     {
-      says: "Who led first leads again by itself with keepalived, unless it is told not to; Patroni leaves the lead where it is.",
+      says: "keepalived fails back to the original primary unless it is configured not to. Patroni does not fail back automatically.",
       source: "keepalived.conf(5): nopreempt; Patroni 4.1.4 source: patroni/ha.py",
     },
   ],

@@ -1,13 +1,14 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
 
 /** Five nines allow 315 s a year. So often may an outage of this length happen. */
 const howOften: Omit<Question, "ask"> = {
   answers: ["Every day", "Every week", "About once a month", "Once a year"],
   whyNot: [
-    "That would allow less than a second for each.",
-    "That would allow six seconds for each.",
-    "That would allow 26 seconds for each.",
-    "Then each could last five minutes.",
+    "Each outage would have to be under a second.",
+    "That rate allows six seconds per outage.",
+    "That rate allows 26 seconds per outage.",
+    "That rate allows a full five minutes per outage.",
   ],
   truth: { metric: "downMs", upTo: [863, 6058, 26_250, 315_000] },
 };
@@ -21,42 +22,47 @@ const common = {
 const byHand: ActInput = {
   ...common,
   id: "somebody-comes",
-  title: "Somebody comes",
+  title: "Manual restart",
   minutes: 5,
   cluster: { preset: "single" },
   say: {
     predict:
-      "99.999 % means: five minutes and fifteen seconds a year. The only server dies, and is back after 20 seconds.",
-    break: "It is gone. Imagine that somebody runs.",
-    see: "Twenty seconds. That was quick, for a person.",
-    explain: "Once a month, and the year’s five minutes are gone.",
+      "Five nines, or 99.999%, allows 5 minutes 15 seconds of downtime a year. Our only server will be down for 20 seconds.",
+    break: "The server has crashed. Imagine the on-call engineer running to restart it.",
+    see: "That took twenty seconds, which is very fast for a human.",
+    explain: "About one such outage a month uses up the whole year’s downtime budget.",
   },
-  predict: { ...howOften, ask: "Away for 20 seconds. How often may that happen with five nines?" },
+  predict: {
+    ...howOften,
+    ask: "The server is down for 20 seconds. How often can that happen within five nines?",
+  },
   break: [
     { ...onceBegun, do: "crash", site: "$leader" },
     { afterMs: 20_000, do: "restart", site: "$leader" },
   ],
   seeMs: 5000,
+  takeaway: takeawayFor("availability"),
   expect: [{ metric: "downMs", atLeast: 18_000, atMost: 25_000 }],
 };
 
 const copyByHand: ActInput = {
   ...common,
   id: "a-copy-by-hand",
-  title: "A copy, and a button",
+  title: "Manual failover",
   minutes: 5,
   cluster: { preset: "postgres-async", failover: "manual" },
   cities: 5,
   say: {
-    predict: "Now there are copies. Somebody has to decide that one of them leads.",
-    break: "The leader dies. Nobody has pressed the button yet.",
-    see: "Somebody has pressed it. All that time the data was there, and nobody could use it.",
-    explain: "A copy shortens nothing. A decision does.",
+    predict: "Now we have replicas, but failover is manual: an operator has to promote one.",
+    break: "The primary has crashed, and the operator has not reacted yet.",
+    see: "The operator has promoted a replica. It had the data all along, yet nobody could write.",
+    explain:
+      "A replica alone does not shorten an outage. Your RTO has to allow for the time it takes to notice and to decide.",
   },
   predict: {
-    ask: "There is a copy now, and a button to let it lead. How long is the outage?",
-    answers: ["There is none", "Until somebody presses it"],
-    whyNot: ["The copy has the data, but does not lead by itself.", ""],
+    ask: "The primary crashes. There are replicas, but failover is manual. How long is the outage?",
+    answers: ["There is none", "Until an operator steps in"],
+    whyNot: ["A replica has the data, but does not promote itself.", ""],
     truth: { metric: "downMs", upTo: [3000, 3_600_000] },
   },
   break: [
@@ -64,29 +70,31 @@ const copyByHand: ActInput = {
     { afterMs: 12_000, do: "promote", site: "$random" },
   ],
   seeMs: 6000,
+  takeaway: takeawayFor("rto"),
   expect: [{ metric: "downMs", atLeast: 10_000, atMost: 16_000 }],
 };
 
 const automatic: ActInput = {
   ...common,
   id: "by-itself",
-  title: "It takes over by itself",
+  title: "Automatic failover",
   minutes: 4,
   cluster: { preset: "postgres-async" },
   cities: 5,
   say: {
-    predict: "Nobody is asked any more: after three seconds of silence a copy takes over.",
-    break: "The leader dies.",
-    see: "Keep voting, and count the seconds. Nobody runs this time.",
+    predict: "Now failover is automatic: after three seconds without a heartbeat, a replica is promoted.",
+    break: "The primary has crashed.",
+    see: "Keep voting, and count the seconds. No operator is involved this time.",
     explain:
-      "A few seconds in class: twice a week. With Patroni’s own timers it takes some 40, and may happen every six weeks.",
+      "At a few seconds each, we can afford about two failovers a week. Patroni’s defaults take about 40 seconds: one every six weeks.",
   },
   predict: {
     ...howOften,
-    ask: "A copy takes over after three seconds. How often may the leader die with five nines?",
+    ask: "Failover takes about three seconds. How often can the primary crash within five nines?",
   },
   break: [{ ...onceBegun, do: "crash", site: "$leader" }],
   seeMs: 10_000,
+  takeaway: takeawayFor("high-availability"),
   expect: [
     { metric: "downMs", atLeast: 1000, atMost: 5500 },
     { metric: "failovers", equals: 1 },
@@ -96,24 +104,26 @@ const automatic: ActInput = {
 const everybodyLeads: ActInput = {
   ...common,
   id: "nobody-takes-over",
-  title: "Nobody has to take over",
+  title: "No failover needed",
   minutes: 4,
   cluster: { mode: "active-active", merge: "crdt" },
   cities: 5,
   say: {
-    predict: "Now every city takes votes. One of them dies.",
-    break: "It is gone. Keep voting.",
+    predict: "Now we run active-active: every city accepts votes. One of them will crash.",
+    break: "One city has crashed. Keep voting.",
     see: "Who had to wait?",
-    explain: "There was nothing to decide, and no outage to count. You have seen what that costs elsewhere.",
+    explain:
+      "No failover was needed, so the service stayed up. The price of active-active is having to resolve write conflicts.",
   },
   predict: {
-    ask: "Every city takes votes, and one of them dies. How long can nobody vote?",
-    answers: ["Not at all", "A few seconds", "Until it is back"],
-    whyNot: ["", "Nobody has to take over: every city takes votes.", "The other cities go on without it."],
+    ask: "Every city accepts votes, and one of them crashes. How long is the whole service down?",
+    answers: ["Not at all", "A few seconds", "Until that city restarts"],
+    whyNot: ["", "No failover is needed: every city accepts votes.", "The other cities carry on without it."],
     truth: { metric: "downMs", upTo: [1000, 9000, 3_600_000] },
   },
   break: [{ ...onceBegun, do: "crash", site: "$random" }],
   seeMs: 10_000,
+  takeaway: takeawayFor("active-active"),
   expect: [{ metric: "downMs", atMost: 1000 }],
 };
 
@@ -125,17 +135,18 @@ const fire: NonNullable<ActInput["break"]> = [
 const burntDisk: ActInput = {
   ...common,
   id: "a-burnt-disk",
-  title: "The disk burns",
+  title: "Disk loss",
   minutes: 4,
   cluster: { preset: "single" },
   say: {
     predict: "One server again. This time it comes back with an empty disk.",
-    break: "Fire in the data centre.",
-    see: "It is back, and it knows of nothing. What does your phone say of your votes?",
-    explain: "Being there is one thing. Still having your data is another.",
+    break: "A fire in the data centre has destroyed the disk.",
+    see: "The server is back, with no data. What does your phone say about your votes?",
+    explain:
+      "Availability and durability are different guarantees. The service came back, but your data did not.",
   },
   predict: {
-    ask: "The disk burns, nobody has a backup, and the server is back. Is every saved vote still there?",
+    ask: "The disk is destroyed and there is no backup. The server restarts. Does every saved vote survive?",
     answers: ["Yes", "No"],
     whyNot: ["They were on that disk, and nowhere else.", ""],
     truth: { metric: "lostShare", upTo: [0, 1] },
@@ -143,6 +154,7 @@ const burntDisk: ActInput = {
   // Whoever starts it has to say that it may begin with nothing.
   break: [...fire, { afterMs: 2000, do: "promote", site: "$leader" }],
   seeMs: 8000,
+  takeaway: takeawayFor("durability"),
   expect: [
     { metric: "lostShare", atLeast: 0.1 },
     { metric: "downMs", atMost: 12_000 },
@@ -152,24 +164,27 @@ const burntDisk: ActInput = {
 const burntWithCopy: ActInput = {
   ...burntDisk,
   id: "a-burnt-disk-with-copies",
-  title: "The disk burns, with copies",
+  title: "Disk loss, with replicas",
   minutes: 4,
   cluster: { preset: "postgres-sync" },
   cities: 5,
   say: {
-    predict: "The same fire. But the leader copied first, every time.",
-    break: "Fire in the data centre.",
-    see: "Another city leads. Look at the total.",
-    explain: "Nothing saved is gone. A wrong write would be on every copy, too: copies are no backup.",
+    predict:
+      "The same fire, but now the primary replicates every write synchronously to another data centre.",
+    break: "A fire in the data centre has destroyed the disk.",
+    see: "A replica has been promoted. Check the total.",
+    explain:
+      "No saved vote was lost, which meets an RPO of zero. But a mistake would be replicated too, so you still need backups.",
   },
   break: fire,
   predict: {
-    ask: "The leader’s disk burns, and its copies have everything. Is every saved vote still there?",
+    ask: "Replication is synchronous, and the primary’s disk is destroyed. Does every saved vote survive?",
     answers: ["Yes", "No"],
-    whyNot: ["", "Every saved vote was on another city’s disk, too."],
+    whyNot: ["", "Every saved vote was also on a replica’s disk."],
     truth: { metric: "lostShare", upTo: [0, 1] },
   },
   seeMs: 5000,
+  takeaway: takeawayFor("rpo"),
   expect: [
     { metric: "lostShare", equals: 0 },
     { metric: "failovers", equals: 1 },
@@ -179,9 +194,9 @@ const burntWithCopy: ActInput = {
 export const fiveNines: BundledLesson = {
   id: "five-nines",
   group: "In production",
-  card: { title: "Five minutes a year", line: "Downtime budgets, RTO and RPO, disaster recovery" },
+  card: { title: "Five nines", line: "Downtime budgets, RTO and RPO, disaster recovery" },
   lesson: {
-    name: "Five minutes a year",
+    name: "Five nines",
     minutes: 26,
     topics: [
       "Availability",
@@ -203,7 +218,7 @@ export const fiveNines: BundledLesson = {
   },
   facts: [
     {
-      says: "Patroni’s leader key lives for 30 s and is looked at every 10 s, so a crashed primary is replaced within some 40 s.",
+      says: "Patroni’s leader key expires after 30 s and is checked every 10 s, so a crashed primary is replaced within about 40 s.",
       source: "Patroni 4.1.4 documentation: dynamic configuration (ttl, loop_wait)",
     },
   ],

@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
 
 const vote = { do: "vote", ask: "Pizza on Friday?" } as const;
@@ -44,6 +45,7 @@ const closeTab: ActInput = {
     { ...onceBegun, do: "crash", site: "$leader", graceful: true, byHand },
     { afterMs: 8000, do: "restart", site: "$leader", byHand: comeBack },
   ],
+  takeaway: takeawayFor("failover"),
   expect: [
     { metric: "failovers", equals: 1 },
     { metric: "failoverMs", atMost: 1500 },
@@ -67,15 +69,16 @@ const primaryOffline: ActInput = {
     ...howLong,
     ask: "The primary goes offline without warning. How long until a replica takes over?",
     whyNot: [
-      "The failover has to wait for the heartbeat timeout.",
+      "The failover has to wait for the failure timeout.",
       "",
-      "The heartbeat timeout is only 3 seconds.",
+      "The failure timeout is only 3 seconds.",
     ],
   },
   break: [
     { ...onceBegun, do: "isolate", site: "$leader", byHand },
     { afterMs: 8000, do: "heal", byHand: comeBack },
   ],
+  takeaway: takeawayFor("failure-detector"),
   expect: [
     { metric: "failovers", equals: 1 },
     { metric: "failoverMs", atLeast: 2000, atMost: 10_000 },
@@ -101,7 +104,7 @@ const offlineLww: ActInput = {
       "This is a network partition, and each offline phone is a side of its own. Everybody, keep voting.",
     see: "The phones are merging their totals. Look at yours.",
     explain:
-      "Every side counted its own total. Last write wins keeps the newest total and silently drops the others.",
+      "Every side counted its own total. Last-write-wins keeps the newest total and silently drops the others.",
   },
   predict: {
     ...howMany,
@@ -113,6 +116,7 @@ const offlineLww: ActInput = {
   ],
   seeMs: 3000,
   result: "merge",
+  takeaway: takeawayFor("lww"),
   expect: [
     { metric: "lostShare", atLeast: 0.05, atMost: 0.95 },
     { check: "convergence", verdict: "holds" },
@@ -134,6 +138,7 @@ const offlineCrdt: ActInput = {
     ...howMany,
     whyNot: ["", "The counts are added up, so none replaces another.", "Every site’s count is kept."],
   },
+  takeaway: takeawayFor("crdt"),
   expect: [
     { metric: "lostShare", equals: 0 },
     { check: "convergence", verdict: "holds" },

@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
 
 const vote = { do: "vote", ask: "Pizza on Friday?" } as const;
@@ -9,16 +10,18 @@ const oneServer: ActInput = {
   cluster: { preset: "single" },
   task: { ...vote, by: "route" },
   say: {
-    predict: "One city keeps all your votes. In a moment its owner closes the tab. What do you expect?",
-    break: "It is gone. Nobody can vote, anywhere. Keep trying. Who can help us?",
-    see: "Somebody had to go there and start it again. Can you vote now?",
-    explain: "Everything ended in one city. Nothing was lost, but everybody waited until somebody came.",
+    predict:
+      "One city stores all your votes, with no replica. In a moment its owner will close the tab. What do you expect?",
+    break: "The server is down, so nobody can vote. Keep trying. What will it take to bring it back?",
+    see: "Somebody had to restart it by hand. Can you vote now?",
+    explain:
+      "That server was a single point of failure. No data was lost, but we were down until somebody restarted it.",
   },
   predict: {
-    ask: "The only server dies. When can you vote again?",
-    answers: ["Soon, another takes over", "When somebody restarts it", "Never, the data is gone"],
+    ask: "The only server crashes. When can you vote again?",
+    answers: ["Soon: another server takes over", "When somebody restarts it", "Never, the data is gone"],
     whyNot: [
-      "There is no other: only one city had the data.",
+      "There is no other server: only one city had the data.",
       "",
       "The data was on its disk, and the disk survived.",
     ],
@@ -30,6 +33,7 @@ const oneServer: ActInput = {
   ],
   seeMs: 5000,
   result: "failover",
+  takeaway: takeawayFor("single-point-of-failure"),
   expect: [
     { metric: "downMs", atLeast: 14_000, atMost: 18_000 },
     { metric: "failovers", equals: 0 },
@@ -54,7 +58,7 @@ const cutThenCrash: ActInput["break"] = [
 
 export const leaderDies: ActInput = {
   id: "leader-dies",
-  title: "The leader dies",
+  title: "The primary crashes",
   minutes: 10,
   cluster: { preset: "postgres-async" },
   cities: 3,
@@ -62,24 +66,27 @@ export const leaderDies: ActInput = {
   traffic: { ratePerSec: 2 },
   say: {
     predict:
-      "Now three cities have a copy. The leader says “saved”, then it copies. One city may die: the leader.",
-    break: "The leader still answers you, but its copies no longer hear it. Keep voting. Then it dies.",
-    see: "Another city takes over. Look at your phone: are your votes still there?",
-    explain: "“Saved” meant: saved in one city. The next leader never heard of those votes.",
+      "Now we run active-passive: a primary and two replicas. The primary says “saved” first and replicates afterwards.",
+    break:
+      "The primary still answers you, but it is cut off from its replicas. Keep voting. Next, it will crash.",
+    see: "This is a failover: a replica is promoted to primary. Check your phone. Are your votes still there?",
+    explain:
+      "The new primary never received those votes. Asynchronous replication cannot promise an RPO of zero.",
   },
   predict: {
-    ask: "The leader is cut off, goes on saying “saved”, and dies. Is every saved vote still there?",
+    ask: "The primary is cut off, keeps saying “saved”, then crashes. Does every saved vote survive?",
     answers: ["Yes, saved is saved", "No, some are gone", "No, all are gone"],
     whyNot: [
-      "The last votes were on the leader’s disk only.",
+      "The latest votes were only on the primary’s disk.",
       "",
-      "What was copied before the cut is still there.",
+      "Votes replicated before the partition survive.",
     ],
     truth: { metric: "lostShare", upTo: [0, 0.99, 1] },
   },
   break: cutThenCrash,
   seeMs: 12_000,
   result: "failover",
+  takeaway: takeawayFor("async-replication"),
   expect: [
     { metric: "lostShare", atLeast: 0.05, atMost: 0.9 },
     { metric: "failovers", equals: 1 },
@@ -89,25 +96,27 @@ export const leaderDies: ActInput = {
 
 const copyFirst: ActInput = {
   id: "copy-first",
-  title: "Copy first",
+  title: "Synchronous replication",
   minutes: 7,
   cluster: { preset: "postgres-sync" },
   cities: 3,
   task: { ...vote, by: "route" },
   traffic: { ratePerSec: 2 },
   say: {
-    predict: "The same again, with one change: the leader copies first, and only then says “saved”.",
-    break: "Its copies do not hear it any more. What does it tell you now?",
-    see: "No answer is an answer, too: the leader does not promise what it cannot keep.",
-    explain: "Not one saved vote is gone. You paid for that with your time.",
+    predict:
+      "The same faults, with one change: the primary waits for a replica to confirm each vote before it says “saved”.",
+    break: "The primary is cut off from its replicas again. What happens when you vote?",
+    see: "Your votes had to wait, because the primary will not acknowledge a write that it cannot replicate.",
+    explain:
+      "No saved vote was lost, which meets an RPO of zero. The price was more downtime, which counts against your RTO.",
   },
   predict: {
-    ask: "The leader cannot reach its copies. Who still gets “saved” within a second?",
+    ask: "The primary cannot reach its replicas. Who still sees “saved” within a second?",
     answers: ["Nobody", "A few", "Everybody"],
     whyNot: [
       "",
-      "It waits for a copy with every vote, whoever casts it.",
-      "“Saved” needs a copy’s answer, and no copy can answer.",
+      "Every vote waits for a replica, whoever casts it.",
+      "A replica must confirm each vote, and none is reachable.",
     ],
     truth: { metric: "answeredWithin1sShare", upTo: [0.1, 0.8, 1] },
   },
@@ -117,6 +126,7 @@ const copyFirst: ActInput = {
   ],
   seeMs: 12_000,
   result: "failover",
+  takeaway: takeawayFor("sync-replication"),
   expect: [
     { metric: "answeredWithin1sShare", atMost: 0.1 },
     { metric: "lostWrites", equals: 0 },
@@ -126,35 +136,38 @@ const copyFirst: ActInput = {
 };
 
 const whichVotes: Question = {
-  ask: "Both halves go on voting. Which votes count when they meet again?",
-  answers: ["All of them", "Those of one half", "None of them"],
+  ask: "Both sides keep voting during the partition. Which of those votes count once it heals?",
+  answers: ["All of them", "Only one side’s votes", "None of them"],
   truth: { metric: "lostBySide", upTo: [0, 2, 3] },
 };
 
 const roomSplits: ActInput = {
   id: "room-splits",
-  title: "The room splits",
+  title: "A network partition",
   minutes: 10,
   cluster: { mode: "active-active", merge: "lww" },
   task: { ...vote, by: "site" },
   say: {
-    predict: "No more waiting for a leader: every city takes votes. Where two disagree, the later one wins.",
-    break: "Nothing is broken. Half of the room just cannot hear the other half. Keep voting.",
-    see: "Both halves say “saved”. Both halves count. Which total is right?",
+    predict:
+      "Now we run active-active: every city accepts votes. When two totals conflict, the last write wins.",
+    break:
+      "This is a network partition. Every server is up, but the two halves cannot reach each other. Keep voting.",
+    see: "Both sides say “saved”, and each has its own total. Which total is right?",
     explain:
-      "All votes are one number here, and one number replaced the other. With a row for each vote none would be gone.",
+      "The total is one value, so last-write-wins kept one side’s and discarded the other. With a row per vote, none would be lost.",
   },
   predict: {
     ...whichVotes,
     whyNot: [
-      "The total is one number: the later one replaced the other.",
+      "The total is one value: the later one replaced the other.",
       "",
-      "The later write wins, so one half’s total stays.",
+      "The later write wins, so one side’s total survives.",
     ],
   },
   break: [{ ...onceBegun, do: "partition", groups: [["$few"]] }],
   seeMs: 15_000,
   result: "merge",
+  takeaway: takeawayFor("lww"),
   expect: [
     { metric: "lostBySide", atLeast: 1, atMost: 2 },
     { metric: "lostWrites", atLeast: 5 },
@@ -178,12 +191,14 @@ const withCrdt: ActInput = {
     ],
   },
   say: {
-    predict: "The same cities, the same cut. But now a total is made of votes that can be added up.",
-    break: "Cut again. Keep voting.",
-    see: "Each half still sees its own votes only. Compare with your neighbour.",
+    predict:
+      "The same cities and the same partition, but now the total is a CRDT counter, with a separate count for each city.",
+    break: "The network is partitioned again. Keep voting.",
+    see: "Each side still sees only its own votes. Compare totals with your neighbour.",
     explain:
-      "14 and 9 make 23 if the data knows how to add. Lists and texts merge, too. A limit does not: the last seat is still sold twice.",
+      "A CRDT counter merges by adding. Sets and text can merge too, but limits cannot: the last seat could still be sold twice.",
   },
+  takeaway: takeawayFor("crdt"),
   expect: [
     { metric: "lostBySide", equals: 0 },
     { metric: "lostWrites", equals: 0 },
@@ -201,10 +216,12 @@ const yourOwn: ActInput = {
   task: { ...vote, by: "site" },
   traffic: { ratePerSec: 2 },
   say: {
-    predict: "Choose a system under Details. If you do not, five cities vote on every write, as in etcd.",
-    break: "The room splits once more, and the leader is on the smaller side.",
-    see: "Who can still save? Count the cities on each side that vote.",
-    explain: "Nothing is free. Which row would you trust with your money, and which with the pizza?",
+    predict:
+      "Choose a system under Details. The default is etcd, where a majority of five cities must accept every write.",
+    break: "One more partition, and this time the leader is on the smaller side.",
+    see: "Who can still write? Count the voting members on each side.",
+    explain:
+      "This is CAP: during a partition you give up consistency or availability. Which would you keep for money, and which for pizza?",
   },
   predict: {
     ask: "The leader is on the smaller side. Which side can save votes?",
@@ -220,6 +237,7 @@ const yourOwn: ActInput = {
   seeMs: 15_000,
   // The table of all systems stands on the wall once the lesson is over.
   result: "failover",
+  takeaway: takeawayFor("cap-theorem"),
   expect: [
     { metric: "sidesThatSaved", equals: 1 },
     { metric: "lostWrites", equals: 0 },
@@ -230,9 +248,9 @@ const yourOwn: ActInput = {
 export const oneOrTwo: BundledLesson = {
   id: "active-passive-or-active-active",
   group: "Start here",
-  card: { title: "One leader or two?", line: "Replication, RTO and RPO, partitions, CAP" },
+  card: { title: "Active-passive or active-active?", line: "Replication, RTO and RPO, partitions, CAP" },
   lesson: {
-    name: "One leader or two?",
+    name: "Active-passive or active-active?",
     minutes: 50,
     topics: [
       "Active-passive",
@@ -257,7 +275,7 @@ export const oneOrTwo: BundledLesson = {
   },
   facts: [
     {
-      says: "etcd answers once a majority of its members has a write.",
+      says: "etcd acknowledges a write once a majority of its members have it.",
       source: "etcd 3.6 documentation: API guarantees",
     },
   ],
@@ -266,9 +284,9 @@ export const oneOrTwo: BundledLesson = {
 export const taster: BundledLesson = {
   id: "taster",
   group: "Start here",
-  card: { title: "The leader dies", line: "Asynchronous replication, failover, last-write-wins" },
+  card: { title: "Two ways to lose a write", line: "Asynchronous replication, failover, last-write-wins" },
   lesson: {
-    name: "The leader dies",
+    name: "Two ways to lose a write",
     minutes: 15,
     topics: ["Asynchronous replication", "Failover", "RPO", "Network partition", "Last-write-wins"],
     objectives: [

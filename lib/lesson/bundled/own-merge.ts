@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, type BundledLesson, onceBegun } from "./bundled-lesson";
 
 const cartCut: Pick<ActInput, "break" | "seeMs" | "result"> = {
@@ -8,23 +9,24 @@ const cartCut: Pick<ActInput, "break" | "seeMs" | "result"> = {
 
 const shopsMerge: ActInput = {
   id: "the-shop-merges",
-  title: "The shop merges",
+  title: "A last-write-wins cart",
   minutes: 4,
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "cart", ask: "Pack for our trip.", by: "site" },
   say: {
-    predict: "We pack one cart for all of us. Of two carts the shop keeps the later one.",
-    break: "The room is cut in two. Keep packing, and remember what is in your cart.",
-    see: "Two carts by now. Which one will the shop keep?",
-    explain: "One half packed for nothing. Would you have merged them like that?",
+    predict: "We all share one shopping cart. When two versions conflict, the shop keeps the later one.",
+    break: "The network is partitioned. Keep adding items, and remember what is in your cart.",
+    see: "There are now two versions of the cart. Which one will the shop keep?",
+    explain: "Last-write-wins threw away one side’s changes. How would you have resolved that conflict?",
   },
   predict: {
-    ask: "Both halves go on packing. What is in the cart when they meet again?",
-    answers: ["What both have packed", "What one half has packed"],
-    whyNot: ["The shop keeps the later cart, whole, and drops the other.", ""],
+    ask: "Both sides keep adding items. What is in the cart after the partition heals?",
+    answers: ["Both sides’ items", "Only one side’s items"],
+    whyNot: ["The shop keeps the later cart and discards the other.", ""],
     truth: { metric: "lostBySide", upTo: [0, 3] },
   },
   ...cartCut,
+  takeaway: takeawayFor("write-conflict"),
   expect: [
     { metric: "lostBySide", atLeast: 1 },
     { check: "convergence", verdict: "holds" },
@@ -38,27 +40,29 @@ const yourMerge: ActInput = {
   cluster: { mode: "active-active" },
   task: { do: "merge", exercise: "cart", ask: "" },
   say: {
-    predict: "Now you are the shop. Write the function that makes one cart of two.",
-    break: "200 accidents try it. A red mark is a story: open it.",
-    see: "What does “before” know that a and b do not?",
-    explain: "What is missing was never there, or taken out. Only the past can tell.",
+    predict: "Now it is your turn. Write a function that merges two versions of the cart.",
+    break: "Your function is tested on 200 random partitions. Open a red mark to see why that test failed.",
+    see: "What does the common ancestor, “before”, tell you that a and b do not?",
+    explain: "A missing item was either removed or never added. Only the common ancestor tells you which.",
   },
+  takeaway: takeawayFor("three-way-merge"),
 };
 
 const itRuns: ActInput = {
   id: "your-merge-runs",
-  title: "Your merge runs",
+  title: "Run your merge",
   minutes: 5,
   cluster: { mode: "active-active", merge: "app", causal: true },
   runs: yourMerge.id,
   task: shopsMerge.task,
   say: {
-    predict: "One of your functions runs in every city now. The same trip, the same cart.",
-    break: "The room is cut in two. Put things in, and take things out.",
-    see: "Each half has found something of its own. Pack it: your function gets both carts.",
-    explain: "Your function made this of the two carts. Beside it: the shop’s way, and a CRDT’s.",
+    predict: "Every city now resolves conflicts with one of your functions. We share one cart again.",
+    break: "The network is partitioned. Add some items and remove others.",
+    see: "Each side has an item that the other lacks. Add it: your function will receive both carts.",
+    explain: "Here is the cart that your function produced. Compare it with last-write-wins and a CRDT.",
   },
   ...cartCut,
+  takeaway: takeawayFor("merge-function"),
   expect: [{ check: "convergence", verdict: "holds" }],
 };
 
@@ -69,11 +73,13 @@ const oneSeat: ActInput = {
   minutes: 7,
   task: { do: "merge", exercise: "seat", ask: "" },
   say: {
-    predict: "Another merge: two cities have sold the last seat. Who gets it?",
-    break: "Try three ways. Then read what went wrong once more.",
-    see: "Who was told “yours” before your function was called?",
-    explain: "No merge takes a promise back. What only one may have must be agreed on first.",
+    predict: "One more conflict: two cities have both sold the last seat. Who gets it?",
+    break: "Try three different approaches, then look closely at why the tests fail.",
+    see: "How many buyers had a confirmed booking before your function was called?",
+    explain:
+      "A merge cannot take back a confirmation. An invariant such as “one owner per seat” needs coordination before the write.",
   },
+  takeaway: takeawayFor("invariant"),
 };
 
 export const ownMerge: BundledLesson = {

@@ -1,9 +1,10 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
 
 const slowCopies: ActInput["break"] = [{ ...onceBegun, do: "disk", site: "$replicas", delayMs: 1500 }];
 
 const isItThere: Question = {
-  ask: "It says “saved”. You look at once. Is it there?",
+  ask: "Your write is saved, and you read it back immediately. Is it there?",
   answers: ["Yes, always", "Not always"],
   truth: { metric: "staleShare", upTo: [0, 1] },
 };
@@ -14,21 +15,23 @@ const missing: ActInput = {
   minutes: 6,
   cluster: { preset: "postgres-async", readFrom: "local", route: "local" },
   cities: 5,
-  task: { do: "write", ask: "Write a line, and look at once.", by: "site" },
+  task: { do: "write", ask: "Write a line, then look for it.", by: "site" },
   traffic: { ratePerSec: 6 },
   say: {
-    predict: "You write at the leader, wherever you are. You read the copy next to you.",
-    break: "The copies’ disks are slow now, by a second and a half.",
-    see: "Write, and look at once. Who misses a line?",
-    explain: "It was saved, and it was not there. Both are true, in two cities.",
+    predict: "All writes go to the primary, but you read from your nearest replica.",
+    break: "I have slowed the replicas’ disks, so they lag by a second and a half.",
+    see: "Write a line and look for it straight away. Whose line is missing?",
+    explain:
+      "Those were stale reads, caused by replication lag. The primary had your write, but your replica had not applied it yet.",
   },
   predict: {
     ...isItThere,
-    whyNot: ["You read a copy, and it may not have it yet.", ""],
+    whyNot: ["You read from a replica, which may be lagging.", ""],
   },
   break: slowCopies,
   seeMs: 20_000,
   result: "failover",
+  takeaway: takeawayFor("replication-lag"),
   expect: [
     { metric: "staleShare", atLeast: 0.03 },
     { check: "read-your-writes", verdict: "violated" },
@@ -38,16 +41,18 @@ const missing: ActInput = {
 const readTheLeader: ActInput = {
   ...missing,
   id: "read-the-leader",
-  title: "Ask the leader",
+  title: "Read from the primary",
   minutes: 5,
   cluster: { preset: "postgres-async", readFrom: "primary", route: "local" },
-  predict: { ...isItThere, whyNot: ["", "You read where it was saved, so it was there."] },
+  predict: { ...isItThere, whyNot: ["", "You read from the primary, which already has your write."] },
   say: {
-    predict: "First remedy: everybody reads at the leader, too.",
-    break: "The copies are slow again.",
-    see: "Write, and look at once. Anything missing?",
-    explain: "Nothing is missing. But what are the copies for, if nobody may ask them?",
+    predict: "The first fix is to send all reads to the primary too.",
+    break: "The replicas are lagging again.",
+    see: "Write a line and look for it straight away. Is anything missing?",
+    explain:
+      "Now you always read your own writes. But the primary carries all the load, and the replicas serve no reads.",
   },
+  takeaway: takeawayFor("read-your-writes"),
   expect: [
     { metric: "staleShare", equals: 0 },
     { check: "read-your-writes", verdict: "holds" },
@@ -57,7 +62,7 @@ const readTheLeader: ActInput = {
 const copyEverywhere: ActInput = {
   ...missing,
   id: "copy-everywhere",
-  title: "Copy everywhere first",
+  title: "Wait for every replica",
   minutes: 6,
   cluster: {
     preset: "postgres-async",
@@ -67,40 +72,43 @@ const copyEverywhere: ActInput = {
     sync: { count: "all" },
   },
   say: {
-    predict: "Second remedy: “saved” means that every copy shows it.",
-    break: "The copies are slow again. Write something, and wait for “saved”.",
-    see: "Now look. It is there, everywhere.",
-    explain: "Reading is free again, and every write pays for the slowest city. No remedy is free.",
+    predict:
+      "The second fix is synchronous replication: a write is acknowledged only when every replica has applied it.",
+    break: "The replicas are lagging again. Write something, and wait for “saved”.",
+    see: "Once your line is saved, it is visible in every city.",
+    explain: "Reads are local and up to date, but every write now waits for the slowest replica.",
   },
   predict: {
-    ask: "“Saved” now means: shown in every city. Who gets it within a second?",
+    ask: "Every replica must apply a write before it is saved. Who sees “saved” within a second?",
     answers: ["Nobody", "Everybody"],
-    whyNot: ["", "The slowest copy takes 1.5 seconds, and all wait for it."],
+    whyNot: ["", "Every write waits 1.5 seconds for the slowest replica."],
     truth: { metric: "answeredWithin1sShare", upTo: [0.5, 1] },
   },
+  takeaway: takeawayFor("sync-replication"),
   expect: [{ metric: "answeredWithin1sShare", atMost: 0.2 }],
 };
 
 const bringAToken: ActInput = {
   ...missing,
   id: "bring-a-token",
-  title: "Say what you have written",
+  title: "Session tokens",
   minutes: 5,
   cluster: { preset: "postgres-async", readFrom: "token", route: "local" },
   say: {
     predict:
-      "Third remedy, and the usual one: your phone says what it has written, and the copy waits for that.",
-    break: "The copies are slow again.",
-    see: "Write, and look at once. Is yours there? And your neighbour’s?",
+      "The usual fix is a session token. Your phone names its latest write, and the replica catches up before it answers.",
+    break: "The replicas are lagging again.",
+    see: "Write a line and look for it straight away. Is yours there? What about your neighbour’s?",
     explain:
-      "You wait for your own lines and for nobody else’s. Others keep each person at one copy for a while.",
+      "You wait only for your own writes, so others’ may be stale. Some systems instead pin each client to one server for a while.",
   },
   predict: {
-    ask: "A copy waits until it has what you have written yourself. Is any line still missing?",
+    ask: "A replica answers only once it has your own writes. Can any lines still be missing?",
     answers: ["No", "Yes, but never your own"],
-    whyNot: ["The copy waits for your lines, not for other people’s.", ""],
+    whyNot: ["The replica waits for your writes, not other people’s.", ""],
     truth: { metric: "staleShare", upTo: [0, 1] },
   },
+  takeaway: takeawayFor("session-token"),
   expect: [
     { metric: "staleShare", atLeast: 0.01 },
     { check: "read-your-writes", verdict: "holds" },
@@ -110,9 +118,9 @@ const bringAToken: ActInput = {
 export const ownWrites: BundledLesson = {
   id: "own-writes",
   group: "One primary",
-  card: { title: "I saved it. Where is it?", line: "Stale reads, read-your-writes, session tokens" },
+  card: { title: "Replication lag", line: "Stale reads, read-your-writes, session tokens" },
   lesson: {
-    name: "I saved it. Where is it?",
+    name: "Replication lag",
     minutes: 22,
     topics: ["Replication lag", "Stale read", "Read-your-writes", "Synchronous replication", "Session token"],
     objectives: [
@@ -123,7 +131,7 @@ export const ownWrites: BundledLesson = {
   },
   facts: [
     {
-      says: "Azure Cosmos DB’s clients bring a token of what they have written; Rails keeps who has written at the primary for two seconds.",
+      says: "Azure Cosmos DB clients send a session token that covers their writes. Rails sends a client’s reads to the primary for two seconds after it writes.",
       source:
         "Azure Cosmos DB documentation, September 2024: consistency levels; Rails guides: multiple databases",
     },

@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, type BundledLesson, onceBegun } from "./bundled-lesson";
 
 const line = { do: "write", ask: "Write a line.", by: "site" } as const;
@@ -11,49 +12,54 @@ const farApart: ActInput["break"] = [
 
 const oneIsEnough: ActInput = {
   id: "one-is-enough",
-  title: "One answer is enough",
+  title: "Read one, write one",
   minutes: 6,
   cluster: { preset: "cassandra-one", quorum: { n: "all", r: 1, w: 1 } },
   cities: 5,
   task: line,
   traffic: { ratePerSec: 10 },
   say: {
-    predict: "Five cities keep every line. Whoever answers first is believed.",
-    break: "The cities are now 0.6 seconds apart: farther than on Earth, so that you can feel it.",
-    see: "Hold your phone beside your neighbour’s. Do both have as many lines?",
-    explain: "Saving was fast, and looking was fast. Some of you were shown the past.",
+    predict:
+      "Every line has five replicas, so N = 5. A read or a write waits for just one of them: R = 1 and W = 1.",
+    break: "Messages between cities now take 0.6 seconds. That is exaggerated, so that you can feel it.",
+    see: "Hold your phone beside your neighbour’s. Do you both see the same number of lines?",
+    explain:
+      "Reads and writes were fast, but some reads were stale. With R + W ≤ N, a read can miss the latest write.",
   },
   predict: {
-    ask: "Every city answers for itself, and news takes 0.6 seconds to the next. Is every answer up to date?",
+    ask: "With R = 1 and W = 1, a write takes 0.6 seconds to reach the other replicas. Is every read up to date?",
     answers: ["Yes", "No"],
-    whyNot: ["For 0.6 seconds the other cities answer without the new line.", ""],
+    whyNot: ["For 0.6 seconds, other replicas answer without the new line.", ""],
     truth: { metric: "staleShare", upTo: [0, 1] },
   },
   break: farApart,
   seeMs: 20_000,
   result: "failover",
+  takeaway: takeawayFor("stale-read"),
   expect: [{ metric: "staleShare", atLeast: 0.03 }],
 };
 
 const theyMeet: ActInput = {
   ...oneIsEnough,
   id: "they-meet",
-  title: "Ask three of five",
+  title: "Majority quorums",
   minutes: 5,
   cluster: { preset: "cassandra-one", quorum: { n: "all", r: "majority", w: "majority" } },
   say: {
     predict:
-      "Now three of five must have a line, and three of five are asked. Two groups of three always share one.",
-    break: "The same distance as before. Write, and count the seconds.",
-    see: "Write a line, and count until it says “saved”.",
-    explain: "No old line any more. The price is a trip to the others and back, each time.",
+      "Now W = 3 and R = 3. Since R + W > N, every read quorum shares at least one replica with every write quorum.",
+    break: "The network delay is the same as before. Keep writing.",
+    see: "Write a line, and count the seconds until it says “saved”.",
+    explain:
+      "The stale reads are gone. The price is latency: every request needs a round trip to other replicas.",
   },
   predict: {
-    ask: "Three of five must have a line, and the next city is 0.6 seconds away. Who saves within a second?",
+    ask: "A write needs three of five replicas, which are 0.6 seconds apart. Who sees “saved” within a second?",
     answers: ["Nobody", "Everybody"],
-    whyNot: ["", "Two others must answer: 0.6 seconds there, 0.6 back."],
+    whyNot: ["", "The round trip to two other replicas takes 1.2 seconds."],
     truth: { metric: "answeredWithin1sShare", upTo: [0.5, 1] },
   },
+  takeaway: takeawayFor("quorum"),
   expect: [
     { metric: "answeredWithin1sShare", atMost: 0.45 },
     { metric: "staleShare", atMost: 0.02 },
@@ -62,31 +68,34 @@ const theyMeet: ActInput = {
 
 const smallerSide: ActInput = {
   id: "the-smaller-side",
-  title: "The smaller side",
+  title: "Quorums in a partition",
   minutes: 5,
   cluster: { preset: "cassandra-one", quorum: { n: "all", r: "majority", w: "majority" } },
   cities: 5,
   task: line,
   traffic,
   say: {
-    predict: "Every city has every line. I cut two of the five off.",
-    break: "Two cities here, three there. Keep writing.",
+    predict:
+      "All five cities hold every line, and the quorum is still three. I am going to cut off two of them.",
+    break: "The partition leaves two cities on one side and three on the other. Keep writing.",
     see: "Who still gets “saved”?",
-    explain: "Two cannot be a majority of five. They have the data, and may not use it.",
+    explain:
+      "Two of five cannot form a quorum. They have the data, but they give up availability rather than risk inconsistency.",
   },
   predict: {
-    ask: "Two cities are cut off from three. How many sides can still save?",
+    ask: "Two cities are cut off from the other three. How many sides can still write?",
     answers: ["None", "One", "Both"],
     whyNot: [
-      "Three of five are still together, and three are enough.",
+      "Three replicas are still connected, and three is a quorum.",
       "",
-      "The other side has two cities, and a save needs three.",
+      "The smaller side has two replicas, and a write needs three.",
     ],
     truth: { metric: "sidesThatSaved", upTo: [0, 1, 2] },
   },
   break: [{ ...onceBegun, do: "partition", groups: [["$few"]] }],
   seeMs: 15_000,
   result: "failover",
+  takeaway: takeawayFor("cap-theorem"),
   expect: [
     { metric: "sidesThatSaved", equals: 1 },
     { metric: "lostWrites", equals: 0 },
@@ -95,7 +104,7 @@ const smallerSide: ActInput = {
 
 const standIns: ActInput = {
   id: "stand-ins",
-  title: "Stand-ins help out",
+  title: "Sloppy quorums",
   minutes: 6,
   cluster: { mode: "quorum", quorum: { n: 3, r: 2, w: 2, sloppy: true } },
   cities: 6,
@@ -103,20 +112,22 @@ const standIns: ActInput = {
   traffic,
   say: {
     predict:
-      "Two of three write, two of three are asked. Who cannot be reached is stood in for by a neighbour.",
-    break: "Half of the cities are cut off. Neighbours stand in. Keep writing.",
-    see: "Everybody can save. Read what stands under “Saved”.",
-    explain: "Two and two is more than three only among the same three. Stand-ins are others.",
+      "Now N = 3, R = 2 and W = 2, but the quorum is sloppy: if a replica is unreachable, another server stands in for it.",
+    break: "The network is split in half, and each side uses fallback servers. Keep writing.",
+    see: "Both sides can write. Read the note under “Saved” on your phone.",
+    explain:
+      "R + W > N guarantees an overlap only among the same N replicas. With fallback servers, a read can miss a write entirely.",
   },
   predict: {
-    ask: "Stand-ins help out on both sides. Is every answer up to date?",
+    ask: "Both sides of a partition reach a quorum using fallback servers. Is every read up to date?",
     answers: ["Yes", "No"],
-    whyNot: ["The new line may be with stand-ins that you did not ask.", ""],
+    whyNot: ["The write may be on servers that your read cannot reach.", ""],
     truth: { metric: "staleShare", upTo: [0.01, 1] },
   },
   break: [{ ...onceBegun, do: "partition", groups: [["$few"]] }],
   seeMs: 15_000,
   result: "failover",
+  takeaway: takeawayFor("sloppy-quorum"),
   expect: [
     { metric: "staleShare", atLeast: 0.03 },
     { metric: "sidesThatSaved", equals: 2 },
@@ -126,9 +137,9 @@ const standIns: ActInput = {
 export const quorums: BundledLesson = {
   id: "quorums",
   group: "Quorums and consensus",
-  card: { title: "How many must agree?", line: "R + W > N, stale reads, sloppy quorums" },
+  card: { title: "Quorums", line: "R + W > N, stale reads, sloppy quorums" },
   lesson: {
-    name: "How many must agree?",
+    name: "Quorums",
     minutes: 22,
     topics: [
       "Quorum",
@@ -147,7 +158,7 @@ export const quorums: BundledLesson = {
   },
   facts: [
     {
-      says: "Riak counts stand-ins towards its quorums. Cassandra writes hints for who is away, and never counts them.",
+      says: "Riak counts fallback nodes towards its quorums. Cassandra stores hints for unreachable replicas, but never counts them towards a quorum.",
       source:
         "Riak KV 2.2.3 documentation: eventual consistency; Apache Cassandra documentation: Dynamo, hints",
     },

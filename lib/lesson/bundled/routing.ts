@@ -1,26 +1,29 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, type BundledLesson, onceBegun } from "./bundled-lesson";
 
 const leaderDies = { ...onceBegun, do: "crash", site: "$leader" } as const;
 
 const byName: ActInput = {
   id: "by-name",
-  title: "The name is old",
+  title: "DNS failover",
   minutes: 6,
   cluster: { preset: "postgres-async", route: { dnsTtlMs: 12_000 } },
   cities: 5,
   task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
   traffic: { ratePerSec: 5 },
   say: {
-    predict: "Your phone finds the leader by its name, and remembers the address for twelve seconds.",
-    break: "The leader dies. Keep voting.",
-    see: "Keep voting. Another city takes over within seconds. When does your phone find it?",
-    explain: "The database was back in seconds. Its name was not.",
+    predict:
+      "Your phone finds the primary through DNS, and caches the address for twelve seconds. That is the TTL, or time to live.",
+    break: "The primary has crashed. Keep voting.",
+    see: "A replica is promoted within seconds. Keep voting: when does your phone find it?",
+    explain:
+      "The database recovered in seconds, but clients kept using the old address until the TTL expired.",
   },
   predict: {
-    ask: "Another city leads after three seconds, and your phone has the old address. When can you vote again?",
-    answers: ["At once", "When the old address has run out", "Not in this lesson"],
+    ask: "Failover takes three seconds, but your phone has cached the old address. When can you vote again?",
+    answers: ["At once", "When the DNS cache expires", "Not in this lesson"],
     whyNot: [
-      "Your phone still asks at the dead leader’s address.",
+      "Your phone still uses the crashed primary’s address.",
       "",
       "After twelve seconds your phone looks the name up again.",
     ],
@@ -30,6 +33,7 @@ const byName: ActInput = {
   break: [{ ...leaderDies, afterMs: 3000 }],
   seeMs: 20_000,
   result: "failover",
+  takeaway: takeawayFor("dns-failover"),
   expect: [
     { metric: "customersWaitMs", atLeast: 8000, atMost: 16_000 },
     { metric: "failovers", equals: 1 },
@@ -39,23 +43,26 @@ const byName: ActInput = {
 const byAddress: ActInput = {
   ...byName,
   id: "by-address",
-  title: "The address moves",
+  title: "A virtual IP",
   minutes: 4,
   cluster: { preset: "postgres-async", route: "primary" },
   say: {
-    predict: "Now there is one address, and it moves: whoever leads answers there.",
-    break: "The leader dies again. Keep voting.",
+    predict:
+      "Now clients connect to a virtual IP: a single address that moves to whichever server is the primary.",
+    break: "The primary has crashed again. Keep voting.",
     see: "Keep voting, and count the seconds.",
-    explain: "Nobody had to learn anything new. It works as far as one network reaches.",
+    explain:
+      "The address stayed the same, so clients had nothing to look up. But a virtual IP can only move within one network.",
   },
   predict: {
-    ask: "This time the address moves to the new leader. When can you vote again?",
-    answers: ["As soon as somebody leads", "Ten seconds later"],
-    whyNot: ["", "Your phone keeps the same address: nothing has to run out."],
+    ask: "This time the IP address moves to the new primary. When can you vote again?",
+    answers: ["Right after the failover", "Ten seconds later"],
+    whyNot: ["", "The address stays the same, so no cache has to expire."],
     truth: { metric: "customersWaitMs", upTo: [9000, 3_600_000] },
   },
   break: [leaderDies],
   seeMs: 12_000,
+  takeaway: takeawayFor("virtual-ip"),
   expect: [
     { metric: "customersWaitMs", atMost: 5000 },
     { metric: "failovers", equals: 1 },
@@ -65,44 +72,49 @@ const byAddress: ActInput = {
 const byProxy: ActInput = {
   ...byName,
   id: "by-proxy",
-  title: "Somebody in between",
+  title: "A proxy with health checks",
   minutes: 4,
   cluster: { preset: "postgres-async", route: { proxyCheckMs: 1000, fall: 3, rise: 2 } },
   say: {
-    predict: "A proxy stands in front. It asks every second who leads, and believes it the second time.",
-    break: "The leader dies again. Keep voting.",
+    predict:
+      "Now clients connect through a proxy. It checks each server every second, and trusts a new primary after two checks.",
+    break: "The primary has crashed again. Keep voting.",
     see: "Keep voting, and count the seconds.",
-    explain: "A little later than the address, much sooner than the name. And who replaces the proxy?",
+    explain:
+      "That was a little slower than a virtual IP, and much faster than DNS. But what happens if the proxy itself fails?",
   },
   predict: {
-    ask: "A proxy asks every second who leads. When can you vote again?",
+    ask: "The primary crashes behind a proxy that runs a health check every second. When can you vote again?",
     answers: ["Within seconds", "After more than ten seconds"],
-    whyNot: ["", "The proxy asks every second, and believes the second answer."],
+    whyNot: ["", "The proxy needs only two checks, one second apart."],
     truth: { metric: "customersWaitMs", upTo: [9000, 3_600_000] },
   },
   seeMs: 12_000,
   break: [leaderDies],
+  takeaway: takeawayFor("load-balancer"),
   expect: [{ metric: "customersWaitMs", atLeast: 2000, atMost: 8000 }],
 };
 
 const openConnection: ActInput = {
   ...byName,
   id: "open-connection",
-  title: "The open connection",
+  title: "A stale connection",
   minutes: 5,
   cluster: { preset: "postgres-async", route: { dnsTtlMs: 8000 }, writeAt: "reject" },
   say: {
-    predict: "The leader dies, and soon it is back: as a copy. Who hangs on to it never lets go of the line.",
-    break: "It is gone, and it comes back.",
-    see: "The line is open. Somebody answers. Can you vote?",
-    explain: "An open line does not move. Who never hangs up never learns who leads.",
+    predict:
+      "The primary will crash and return as a read-only replica. Clients that connect to it keep their connection open.",
+    break: "The primary has crashed. In a moment it restarts as a replica.",
+    see: "Your connection is open and the server responds. Can you vote?",
+    explain:
+      "An open connection does not follow a DNS change. Clients have to reconnect to find the new primary.",
   },
   predict: {
-    ask: "The old leader is back, as a copy, and you are on the line to it. When can you vote?",
-    answers: ["At once", "When the old address has run out", "Not as long as I hold the line"],
+    ask: "The old primary is back as a replica, and you are connected to it. When can you vote?",
+    answers: ["At once", "When the DNS cache expires", "Not until I reconnect"],
     whyNot: [
-      "On that line is a copy, and a copy takes no votes.",
-      "An open line never looks the name up again.",
+      "You are connected to a replica, which rejects writes.",
+      "An open connection never repeats the DNS lookup.",
       "",
     ],
     truth: { metric: "customersWaitMs", upTo: [3000, 12_000, 3_600_000] },
@@ -113,15 +125,16 @@ const openConnection: ActInput = {
     { afterMs: 5000, do: "restart", site: "$leader" },
   ],
   seeMs: 16_000,
+  takeaway: takeawayFor("stale-connection"),
   expect: [{ metric: "customersWaitMs", atLeast: 13_000 }],
 };
 
 export const routing: BundledLesson = {
   id: "routing",
   group: "One primary",
-  card: { title: "Where is the leader?", line: "DNS TTLs, virtual IPs, proxies, stale connections" },
+  card: { title: "Client routing", line: "DNS TTLs, virtual IPs, proxies, stale connections" },
   lesson: {
-    name: "Where is the leader?",
+    name: "Client routing",
     minutes: 20,
     topics: ["Failover", "DNS failover", "Virtual IP", "Load balancer", "Stale connection", "RTO"],
     objectives: [

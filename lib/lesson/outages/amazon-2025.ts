@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { type Outage, people, type Source } from "./outage";
 
 const report: Source = {
@@ -21,7 +22,7 @@ const plans = (late: ReturnType<typeof put | typeof swap>): Outage["incident"]["
 ];
 
 const incident: Outage["incident"] = {
-  name: "Amazon 2025: the old plan that came late",
+  name: "Amazon 2025: a stale DNS plan overwrites a newer one",
   durationMs: 16_000,
   timeoutMs: 15_000,
   sites: ["virginia", "chicago", "dallas"],
@@ -36,53 +37,55 @@ export const amazon2025: Outage = {
   id: "amazon-2025",
   who: "Amazon",
   when: "20 October 2025",
-  title: "Who deleted the right address?",
+  title: "Who deleted the DNS record?",
   lasted: "14.5 hours",
   facts: [
-    { says: "An address book leads programs to a database, and several workers write it.", source: report },
-    { says: "One worker is slow, and writes its old list over the new one.", source: report },
-    { says: "Another one tidies up, and deletes what is old.", source: report },
+    { says: "Clients find DynamoDB through a DNS record, which several workers update.", source: report },
+    { says: "One worker is delayed, and overwrites a new DNS plan with an old one.", source: report },
+    { says: "Another worker then deletes old plans.", source: report },
   ],
   question: {
-    ask: "Plan 9 is written. Then plan 2 comes late, and somebody clears old plans away. What is left?",
-    answers: ["Plan 9, the newest", "Plan 2, the last to come", "No address at all"],
+    ask: "Plan 9 is applied. Then plan 2 arrives late, and a clean-up deletes old plans. What is left?",
+    answers: ["Plan 9, the newest", "Plan 2, the last to arrive", "No address at all"],
     right: 2,
     byMs: 8500,
   },
   cameTo: {
-    says: "For almost three hours programs could not find the database. What needs it was ill for over 14.",
+    says: "Clients could not reach DynamoDB for almost three hours. Services that depend on it were disrupted for over 14.",
     source: report,
   },
-  measured: ({ final }) => `The address book says “${String(final.virginia?.keys.address ?? "nothing")}”.`,
-  simplified: "In the lab the address is only a note: the people of the run do not need it.",
+  measured: ({ final }) => `The DNS record reads “${String(final.virginia?.keys.address ?? "nothing")}”.`,
+  simplified: "In the simulation the DNS record is an ordinary key, and the clients do not depend on it.",
   clock: { atMs: 11_000, utc: "2025-10-20T06:48:00Z", timesAsFast: 1000 },
   incident,
   cure: {
-    says: "The worker says: plan 2, but only if plan 1 is still there. Looking and writing are one step.",
+    says: "Use compare-and-swap: write plan 2 only if plan 1 is still current, in one atomic step.",
     scenario: {
       ...incident,
-      name: "Amazon 2025: the old plan is refused",
+      name: "Amazon 2025: compare-and-swap rejects the stale plan",
       timeline: plans(swap("plan 1", "plan 2")),
       expect: [{ key: "address", everywhere: "plan 9" }],
     },
   },
   act: {
     id: "amazon-2025",
-    title: "The old plan comes late",
+    title: "A stale write arrives late",
     minutes: 7,
     cluster: { preset: "postgres-async" },
     cities: 3,
     task: { do: "none", ask: "Where is the database?" },
     say: {
-      predict: "Amazon, 2025. Several workers write one address book. One of them is slow today.",
-      break: "The slow one has sent plan 2. Meanwhile another writes plan 9. Now plan 2 arrives.",
+      predict:
+        "Amazon, 2025. Several workers apply numbered plans to one DNS record. Today, one of them is slow.",
+      break: "The slow worker has sent plan 2. Meanwhile, another worker writes plan 9. Now plan 2 arrives.",
       see: "Look at the address in your city. Which plan is it?",
-      explain: "What you checked a while ago may no longer be true when you act on it.",
+      explain:
+        "That is a race condition: the worker’s check was out of date by the time it wrote. Compare-and-swap would have caught it.",
     },
     predict: {
       ask: "Plan 9 is written. Then plan 2 arrives, long out of date. What does the database do?",
-      answers: ["It writes plan 2 over plan 9", "It refuses: plan 2 is old"],
-      whyNot: ["", "Nobody told it to compare: it keeps what comes last."],
+      answers: ["It overwrites plan 9", "It rejects the old plan"],
+      whyNot: ["", "The write is unconditional, so the last to arrive wins."],
       truth: { metric: "refusedShare", upTo: [0, 1] },
     },
     break: [
@@ -93,6 +96,7 @@ export const amazon2025: Outage = {
     ],
     seeMs: 8000,
     result: "failover",
+    takeaway: takeawayFor("race-condition"),
     expect: [
       { metric: "refusedShare", equals: 0 },
       { key: "address", everywhere: "plan 2" },

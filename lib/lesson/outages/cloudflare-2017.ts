@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { onceBegun } from "../bundled/bundled-lesson";
 import { type Outage, people, type Source } from "./outage";
 
@@ -9,7 +10,7 @@ const report: Source = {
 };
 
 const incident: Outage["incident"] = {
-  name: "Cloudflare 2017: the second that came twice",
+  name: "Cloudflare 2017: a leap second turns the clock back",
   durationMs: 12_000,
   sites: ["london", "singapore", "chicago"],
   cluster: { preset: "dynamodb-global-tables" },
@@ -30,60 +31,64 @@ export const cloudflare2017: Outage = {
   id: "cloudflare-2017",
   who: "Cloudflare",
   when: "1 January 2017",
-  title: "What if time goes back?",
+  title: "When time runs backwards",
   lasted: "over 6 hours",
   facts: [
-    { says: "At New Year the clocks get one second more, and some go back for it.", source: report },
-    { says: "A program works out how long something took: less than nothing.", source: report },
-    { says: "It fails, and some websites are not found.", source: report },
+    { says: "A leap second is added at New Year, and some system clocks step back.", source: report },
+    {
+      says: "The DNS service times a request without a monotonic clock, and gets a negative duration.",
+      source: report,
+    },
+    { says: "That causes errors, and some DNS lookups fail.", source: report },
   ],
   question: {
-    ask: "You save “old”. Your clock goes back a second. You save “new”. What does everybody see?",
-    answers: ["“new”, which was saved last", "“old”, whose time is later", "Both"],
+    ask: "You write “old”, your clock steps back a second, and you write “new”. What does everybody read?",
+    answers: ["“new”, which was written last", "“old”, which has the later timestamp", "Both"],
     right: 1,
     byMs: 5200,
   },
   cameTo: {
-    says: "At worst 0.2 percent of the questions for an address failed. 90 minutes later the worst machines were well.",
+    says: "At the peak, 0.2% of DNS queries failed. The worst-affected machines were fixed within 90 minutes.",
     source: report,
   },
-  measured: ({ final }) => `Everybody sees “${String(final.london?.keys.address ?? "nothing")}”.`,
+  measured: ({ final }) => `Every replica returns “${String(final.london?.keys.address ?? "nothing")}”.`,
   simplified:
-    "That program was no database: the lab shows the same belief, that time only goes forward, in one.",
+    "Cloudflare’s bug was not in a database, but last-write-wins makes the same assumption: that time only moves forward.",
   clock: { atMs: 5000, utc: "2017-01-01T00:00:00Z", timesAsFast: 1 },
   incident,
   cure: {
-    says: "A clock that never goes back, whatever the one on the wall does.",
+    says: "Use a hybrid logical clock, which never goes backwards even if the system clock does.",
     scenario: {
       ...incident,
-      name: "Cloudflare 2017: a clock that never goes back",
+      name: "Cloudflare 2017: a hybrid logical clock keeps the order",
       cluster: { preset: "dynamodb-global-tables", merge: "lww-hlc" },
       expect: [{ key: "address", everywhere: "new" }],
     },
   },
   act: {
     id: "cloudflare-2017",
-    title: "Time goes back",
+    title: "When time runs backwards",
     minutes: 7,
     cluster: { preset: "dynamodb-global-tables" },
     task: { do: "vote", ask: "Pizza on Friday?", by: "site" },
     say: {
       predict:
-        "New Year 2017: clocks get one second more. Here every city stamps its votes, and the latest wins.",
-      break: "One city’s clock has gone back by five seconds. Keep voting.",
-      see: "That city votes later than anybody, and its stamps say earlier.",
+        "Cloudflare, New Year 2017: a leap second sets clocks back. Here, each city timestamps its votes and the last write wins.",
+      break: "One city’s clock has jumped back five seconds. Keep voting.",
+      see: "That city’s newest votes now have earlier timestamps than everybody else’s old ones.",
       explain:
-        "At Cloudflare a program believed that time only goes forward, and some websites were not found.",
+        "Cloudflare’s code also assumed that time only moves forward, and some DNS lookups failed. It needed a monotonic clock.",
     },
     predict: {
-      ask: "One city’s clock goes back by five seconds. Do all votes count that are saved from now on?",
+      ask: "One city’s clock jumps back five seconds. Does every vote saved after that count?",
       answers: ["Yes, saved is saved", "No, some are gone"],
-      whyNot: ["That city’s stamps are too early, so older votes win.", ""],
+      whyNot: ["That city’s timestamps are too early, so older votes win.", ""],
       truth: { metric: "lostShare", upTo: [0, 1] },
     },
     break: [{ ...onceBegun, do: "clock", site: "$random", jumpMs: -5000 }],
     seeMs: 12_000,
     result: "merge",
+    takeaway: takeawayFor("monotonic-clock"),
     expect: [{ metric: "lostShare", atLeast: 0.02 }],
   },
 };

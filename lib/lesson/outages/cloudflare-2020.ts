@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { onceBegun } from "../bundled/bundled-lesson";
 import { inSeconds, type Outage, people, type Source } from "./outage";
 
@@ -11,7 +12,7 @@ const report: Source = {
 const sites = ["virginia", "chicago", "dallas"] as const;
 
 const incident: Outage["incident"] = {
-  name: "Cloudflare 2020: half a broken switch",
+  name: "Cloudflare 2020: a partial partition disrupts Raft",
   durationMs: 24_000,
   sites: [...sites],
   cluster: { preset: "etcd-raft", raft: { preVote: false, checkQuorum: false } },
@@ -28,70 +29,79 @@ export const cloudflare2020: Outage = {
   id: "cloudflare-2020",
   who: "Cloudflare",
   when: "2 November 2020",
-  title: "Can half a fault be worse?",
+  title: "A half-broken switch",
   lasted: "6.5 hours",
   facts: [
-    { says: "Three servers vote on who leads, and two of them are enough to save.", source: report },
-    { says: "A switch breaks, but only half: one server no longer hears the leader.", source: report },
-    { says: "The third one hears both.", source: report },
+    {
+      says: "Three servers use Raft to elect a leader, and a write needs a majority of two.",
+      source: report,
+    },
+    {
+      says: "A faulty switch causes a partial partition: one server cannot reach the leader.",
+      source: report,
+    },
+    { says: "The third can still reach both.", source: report },
   ],
   question: {
-    ask: "One line of three is cut. Can the group still save?",
+    ask: "One of the three links is down. Can the cluster still accept writes?",
     answers: [
       "Yes, two of three still agree",
-      "Not while new votes are called",
-      "No, and what was saved is lost",
+      "Not while it is holding elections",
+      "No, and it loses saved data",
     ],
     right: 1,
     byMs: 8500,
   },
   cameTo: {
-    says: "New votes were called until the switch worked again after six minutes. What that led to took over six hours.",
+    says: "Elections repeated until the switch recovered six minutes later. The knock-on effects lasted over six hours.",
     source: report,
   },
   measured: ({ metrics }) =>
     metrics.downMs < 1000
-      ? "Everybody could save all the time."
-      : `Nobody could save for ${inSeconds(metrics.downMs)}, with one line of three cut.`,
-  simplified: "The lab plays the votes, and not the databases that were changed over because of them.",
+      ? "Writes succeeded throughout."
+      : `Nobody could write for ${inSeconds(metrics.downMs)}, with just one of three links down.`,
+  simplified: "The simulation shows the elections, but not the database failovers that they triggered.",
   clock: { atMs: 5000, utc: "2020-11-02T14:43:00Z", timesAsFast: 20 },
   incident,
   cure: {
-    says: "Before a server calls a vote, it asks whether it could win. The others hear the leader, and say no.",
+    says: "Turn on pre-vote. Servers that still hear from the leader refuse to back an election.",
     scenario: {
       ...incident,
-      name: "Cloudflare 2020: half a broken switch, and a question first",
+      name: "Cloudflare 2020: pre-vote keeps the leader in place",
       cluster: { preset: "etcd-raft", raft: { preVote: true, checkQuorum: false } },
       expect: [{ metric: "downMs", atMost: 1000 }],
     },
   },
   act: {
     id: "cloudflare-2020",
-    title: "Half a fault",
+    title: "A partial partition",
     minutes: 7,
     cluster: { preset: "etcd-raft", raft: { preVote: false, checkQuorum: false } },
     cities: 3,
     task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
     traffic: { ratePerSec: 2 },
     say: {
-      predict: "Cloudflare, 2020. Three cities vote on who leads. A switch breaks, but only half.",
-      break: "One copy no longer hears the leader. The third city hears both. Keep voting.",
-      see: "Two of three always agreed. Who kept you waiting?",
-      explain: "Who did not hear the leader called for new votes, and deposed one who was well.",
+      predict:
+        "Cloudflare, 2020. Three servers use Raft to elect a leader. Then a network switch partly fails.",
+      break: "One follower cannot reach the leader. The third city can still reach both. Keep voting.",
+      see: "A majority was connected the whole time. So why did you have to wait?",
+      explain:
+        "The follower that missed the heartbeats started elections and deposed a healthy leader. Pre-vote prevents this.",
     },
     predict: {
-      ask: "One line of three is cut, and stays cut. How long can nobody vote?",
-      answers: ["Not at all: two still agree", "For some seconds", "Until it is mended"],
+      ask: "The link between the leader and one of its two followers stays down. How long are writes unavailable?",
+      answers: ["Not at all: two still agree", "For a few seconds", "Until the link is repaired"],
       whyNot: [
-        "The one that cannot hear the leader deposes it.",
+        "The cut-off follower forces an election.",
         "",
-        "The third city hears both others, so it can lead.",
+        "The third city reaches both others, so it can be elected.",
       ],
       truth: { metric: "downMs", upTo: [1000, 14_000, 600_000] },
     },
     break: [{ ...onceBegun, do: "cut", from: "$leader", to: "$random" }],
     seeMs: 20_000,
     result: "failover",
+    takeaway: takeawayFor("partial-partition"),
     expect: [
       { metric: "downMs", atLeast: 1100, atMost: 14_000 },
       { metric: "lostWrites", equals: 0 },

@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { onceBegun } from "../bundled/bundled-lesson";
 import { gone, inSeconds, type Outage, type Source } from "./outage";
 
@@ -15,7 +16,7 @@ const survey: Source = {
 };
 
 const incident: Outage["incident"] = {
-  name: "GitHub 2012: both of a pair lead",
+  name: "GitHub 2012: split brain in a file server pair",
   durationMs: 18_000,
   sites: ["chicago", "dallas"],
   cluster: { preset: "keepalived-pair" },
@@ -38,32 +39,33 @@ export const github2012: Outage = {
   id: "github-2012",
   who: "GitHub",
   when: "22 December 2012",
-  title: "Both said: I lead",
+  title: "Who is the primary?",
   lasted: "over 5 hours",
   facts: [
-    { says: "Files lie on pairs of servers: one works, the other is ready to take over.", source: survey },
-    { says: "Work on the network goes wrong.", source: report },
-    { says: "For 90 seconds the two of a pair do not hear each other.", source: survey },
+    { says: "Files are stored on active-passive pairs of servers.", source: survey },
+    { says: "Network maintenance goes wrong.", source: report },
+    { says: "For 90 seconds, the servers in a pair miss each other’s heartbeats.", source: survey },
   ],
   question: {
-    ask: "Two servers cannot hear each other, and both are well. Who leads?",
-    answers: ["The one that led before", "Nobody, to be safe", "Both of them"],
+    ask: "Both servers are healthy, but cannot reach each other. Which one acts as the primary?",
+    answers: ["The original primary", "Neither, to be safe", "Both of them"],
     right: 2,
     byMs: 7500,
   },
   cameTo: {
-    says: "In some pairs both servers believed that they led. To get the files back took over five hours.",
+    says: "Some pairs ended up in split brain, with both servers claiming to be active. Recovery took over five hours.",
     source: report,
   },
   measured: ({ metrics }) =>
-    `${metrics.splitBrainMs === 0 ? "One led at a time" : `Both led for ${inSeconds(metrics.splitBrainMs)}`}. ${gone(metrics.lostWrites, "saved file")}.`,
-  simplified: "The lab has one pair where GitHub had several, and the lost files are the lab’s own.",
+    `${metrics.splitBrainMs === 0 ? "There was one primary at a time" : `Split brain lasted ${inSeconds(metrics.splitBrainMs)}`}. ${gone(metrics.lostWrites, "saved file")}.`,
+  simplified:
+    "The simulation has one pair where GitHub had several, and its lost files are not GitHub’s figures.",
   incident,
   cure: {
-    says: "A third voice outside the pair says who leads.",
+    says: "Let a coordinator outside the pair choose the primary and grant it a lease.",
     scenario: {
       ...incident,
-      name: "GitHub 2012: a third voice decides",
+      name: "GitHub 2012: a coordinator chooses the primary",
       cluster: { preset: "postgres-async" },
       expect: [
         { check: "split-brain", verdict: "holds" },
@@ -73,27 +75,34 @@ export const github2012: Outage = {
   },
   act: {
     id: "github-2012",
-    title: "Both said: I lead",
+    title: "Who is the primary?",
     minutes: 7,
     cluster: { preset: "keepalived-pair" },
     cities: 2,
     task: { do: "vote", ask: "Pizza on Friday?", by: "site" },
     traffic: { ratePerSec: 2 },
     say: {
-      predict: "GitHub, 2012. Files lie on pairs of servers: one works, the other waits until it is needed.",
-      break: "The two no longer hear each other. Both are well. Keep voting.",
-      see: "Who leads now? Ask both.",
-      explain: "Who hears nothing cannot know whether the other is dead or only quiet.",
+      predict:
+        "GitHub, 2012. Files are stored on active-passive pairs: one server is the primary, and the other is its standby.",
+      break: "The link between the two has failed, but both servers are healthy. Keep voting.",
+      see: "Which one is the primary now? Ask them both.",
+      explain:
+        "The standby could not tell a crash from a partition, so it promoted itself. That is split brain.",
     },
     predict: {
-      ask: "Two servers cannot hear each other, and both are well. Which of them save votes?",
+      ask: "Both servers are healthy, but cannot reach each other. Which of them accepts votes?",
       answers: ["Neither", "One of them", "Both"],
-      whyNot: ["Neither asks anybody before it leads.", "The second one hears nothing, and takes over.", ""],
+      whyNot: [
+        "Neither needs permission to act as the primary.",
+        "The standby gets no heartbeats, so it promotes itself.",
+        "",
+      ],
       truth: { metric: "sidesThatSaved", upTo: [0, 1, 2] },
     },
     break: [{ ...onceBegun, do: "cut", from: "$leader", to: "$replicas" }],
     seeMs: 15_000,
     result: "failover",
+    takeaway: takeawayFor("split-brain"),
     expect: [{ metric: "sidesThatSaved", equals: 2 }],
   },
 };

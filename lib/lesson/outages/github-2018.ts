@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { onceBegun } from "../bundled/bundled-lesson";
 import { gone, type Outage, people, type Source } from "./outage";
 
@@ -9,7 +10,7 @@ const report: Source = {
 };
 
 const incident: Outage["incident"] = {
-  name: "GitHub 2018: apart for 43 seconds",
+  name: "GitHub 2018: a 43-second partition",
   durationMs: 15_000,
   sites: ["virginia", "oregon"],
   cluster: { preset: "mysql-semisync", ack: "async", detector: { kind: "fixed" } },
@@ -29,33 +30,37 @@ export const github2018: Outage = {
   id: "github-2018",
   who: "GitHub",
   when: "21 October 2018",
-  title: "Apart for 43 seconds",
+  title: "A 43-second partition",
   lasted: "24 hours",
   facts: [
-    { says: "Network repairs cut the east off for 43 seconds.", source: report },
-    { says: "A program takes it for dead, and lets the west lead.", source: report },
-    { says: "The east has saved changes that the west never saw.", source: report },
+    {
+      says: "Maintenance causes a network partition that cuts off the East Coast primary for 43 seconds.",
+      source: report,
+    },
+    { says: "The failover tool declares it dead and promotes a West Coast replica.", source: report },
+    { says: "Some East Coast writes have not been replicated.", source: report },
   ],
   question: {
-    ask: "The line is back. What do the two sides have?",
-    answers: ["The same: they catch up", "Each has what the other lacks", "Nothing was saved"],
+    ask: "The partition heals. What data do the two sides have?",
+    answers: ["The same: they catch up", "Each has writes the other lacks", "Nothing was saved"],
     right: 1,
     byMs: 9200,
   },
   cameTo: {
-    says: "One busy database had 954 changes that were in the east only. The service was poor for a day.",
+    says: "One busy cluster had 954 writes that existed only on the East Coast. Service was degraded for a day.",
     source: report,
   },
   measured: ({ metrics }) =>
-    `${gone(metrics.lostWrites, "saved change")}${metrics.lostWrites > 0 ? ": the other side never had them" : ""}.`,
-  simplified: "The lab has one database where GitHub had many, and drops the changes that GitHub kept.",
+    `${gone(metrics.lostWrites, "acknowledged write")}${metrics.lostWrites > 0 ? ": the new primary never received them" : ""}.`,
+  simplified:
+    "The simulation has one cluster where GitHub had many, and discards the unreplicated writes that GitHub kept.",
   clock: { atMs: 5000, utc: "2018-10-21T22:52:00Z", timesAsFast: 10 },
   incident,
   cure: {
-    says: "Nobody far away leads without a person: people wait for some seconds, and there is nothing to join.",
+    says: "Make cross-region failover manual. Clients wait out the partition, and the data never diverges.",
     scenario: {
       ...incident,
-      name: "GitHub 2018: apart, and nobody else leads",
+      name: "GitHub 2018: no automatic cross-region failover",
       cluster: { preset: "mysql-semisync", ack: "async", detector: { kind: "fixed" }, failover: "manual" },
       expect: [
         { metric: "failovers", equals: 0 },
@@ -65,25 +70,27 @@ export const github2018: Outage = {
   },
   act: {
     id: "github-2018",
-    title: "Apart for 43 seconds",
+    title: "A 43-second partition",
     minutes: 7,
     cluster: { preset: "mysql-semisync", ack: "async", detector: { kind: "fixed" } },
     cities: 3,
     task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
     traffic: { ratePerSec: 4 },
     say: {
-      predict: "GitHub, 2018. Network repairs cut the main data centre off for 43 seconds. Here it is 4.3.",
-      break: "The leader hears nobody, and still says “saved”. Keep voting.",
-      see: "The line is back. Two cities have led. Are your votes still there?",
-      explain: "At GitHub one database had 954 such changes. It kept them, and was ill for a day.",
+      predict:
+        "GitHub, 2018. Network maintenance cuts off the primary data centre for 43 seconds. Our partition will last 4.3.",
+      break: "The primary is cut off from its replicas, but it still says “saved”. Keep voting.",
+      see: "The partition has healed, and we have a different primary. Are your votes still there?",
+      explain:
+        "One GitHub cluster had 954 unreplicated writes like these. GitHub kept them, and service was degraded for a day.",
     },
     predict: {
-      ask: "The leader is cut off for four seconds, and somebody else takes over. Is every saved vote still there?",
-      answers: ["Yes, the line is back", "No, some are gone", "No, all are gone"],
+      ask: "The primary is cut off for four seconds, and a replica is promoted. Does every saved vote survive?",
+      answers: ["Yes, the partition healed", "No, some are gone", "No, all are gone"],
       whyNot: [
-        "Only the old leader had them, and now it follows another.",
+        "Only the old primary had them, and it rolled them back.",
         "",
-        "What was copied before the cut is still there.",
+        "Votes replicated before the partition survive.",
       ],
       truth: { metric: "lostShare", upTo: [0, 0.99, 1] },
     },
@@ -93,6 +100,7 @@ export const github2018: Outage = {
     ],
     seeMs: 12_000,
     result: "failover",
+    takeaway: takeawayFor("network-partition"),
     expect: [
       { metric: "lostShare", atLeast: 0.02, atMost: 0.9 },
       { metric: "failovers", equals: 1 },

@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { onceBegun } from "../bundled/bundled-lesson";
 import { gone, type Outage, people, type Source } from "./outage";
 
@@ -9,7 +10,7 @@ const report: Source = {
 };
 
 const incident: Outage["incident"] = {
-  name: "GitLab 2017: the copy that had stopped",
+  name: "GitLab 2017: replication stops, then the primary is wiped",
   durationMs: 20_000,
   sites: ["virginia", "chicago"],
   cluster: { preset: "postgres-async" },
@@ -26,58 +27,60 @@ export const gitlab2017: Outage = {
   id: "gitlab-2017",
   who: "GitLab",
   when: "31 January 2017",
-  title: "Where was the second copy?",
+  title: "Wiping the wrong database",
   lasted: "many hours",
   facts: [
-    { says: "There is a main database and one copy of it, which has stopped following.", source: report },
-    { says: "To start the copy afresh, its files have to go.", source: report },
-    { says: "They are deleted on the main one by mistake.", source: report },
+    { says: "The database has a primary and one replica, and replication has stopped.", source: report },
+    { says: "To rebuild the replica, an engineer has to wipe its data.", source: report },
+    { says: "The engineer wipes the primary by mistake.", source: report },
   ],
   question: {
-    ask: "The main database is gone. What does the other copy have?",
-    answers: ["Everything: that is what it is for", "What it had when it stopped", "Nothing"],
+    ask: "The primary’s data is gone. What does the replica have?",
+    answers: ["Everything: that is what it is for", "The data up to when replication stopped", "Nothing"],
     right: 1,
     byMs: 11_900,
   },
   cameTo: {
-    says: "A copy six hours old was brought back. Changes to about 5,000 projects and 700 new accounts were lost.",
+    says: "GitLab restored a six-hour-old snapshot, losing changes to about 5,000 projects and 700 new accounts.",
     source: report,
   },
-  measured: ({ metrics }) => `${gone(metrics.lostWrites, "saved change")}.`,
+  measured: ({ metrics }) => `${gone(metrics.lostWrites, "acknowledged write")}.`,
   simplified:
-    "At GitLab the second copy was empty too: in the lab it plays the old one that was brought back.",
+    "GitLab’s replica had been wiped too, so the simulated replica stands for the old snapshot that was restored.",
   clock: { atMs: 4000, utc: "2017-01-31T23:00:00Z", timesAsFast: 225 },
   incident,
   cure: {
-    says: "A third copy, which does follow.",
+    says: "Keep a second replica that is up to date.",
     scenario: {
       ...incident,
-      name: "GitLab 2017: a third copy that follows",
+      name: "GitLab 2017: a second replica is up to date",
       sites: ["virginia", "chicago", "dallas"],
       expect: [{ metric: "lostWrites", atMost: 2 }],
     },
   },
   act: {
     id: "gitlab-2017",
-    title: "The copy that had stopped",
+    title: "Wiping the wrong database",
     minutes: 7,
     cluster: { preset: "postgres-async" },
     cities: 2,
     task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
     traffic: { ratePerSec: 2 },
     say: {
-      predict: "GitLab, 2017. There is a main database and one copy, which is to take over if need be.",
-      break: "The copy has stopped following. Vote on. Then the main database is deleted by mistake.",
-      see: "The copy takes over. What does it know of your votes?",
-      explain: "GitLab went back by six hours. A backup that nobody checks is a hope, not a copy.",
+      predict:
+        "GitLab, 2017. The database has a primary and one replica, which is kept as a standby for failover.",
+      break: "Replication has stopped. Keep voting. Next, somebody wipes the primary by mistake.",
+      see: "The replica is promoted. Which of your votes does it have?",
+      explain:
+        "GitLab lost six hours of data. Monitor replication, and test that your backups can be restored.",
     },
     predict: {
-      ask: "The copy stopped following a while ago. Now the main database is deleted. What is left of your votes?",
+      ask: "Replication stopped a while ago, and now the primary is wiped. Which of your votes survive?",
       answers: ["All of them", "Those from before it stopped", "None"],
       whyNot: [
-        "The copy has nothing from after it stopped.",
+        "The replica received nothing after replication stopped.",
         "",
-        "The copy still has what it got before it stopped.",
+        "The replica still has everything it received earlier.",
       ],
       truth: { metric: "lostShare", upTo: [0, 0.99, 1] },
     },
@@ -90,6 +93,7 @@ export const gitlab2017: Outage = {
     ],
     seeMs: 12_000,
     result: "failover",
+    takeaway: takeawayFor("backup"),
     expect: [
       { metric: "lostShare", atLeast: 0.05, atMost: 0.95 },
       { metric: "failovers", equals: 1 },

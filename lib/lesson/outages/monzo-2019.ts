@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { onceBegun } from "../bundled/bundled-lesson";
 import { type Outage, people, type Source } from "./outage";
 
@@ -28,7 +29,7 @@ const opening: NonNullable<Outage["incident"]["timeline"]> = [
 ];
 
 const incident: Outage["incident"] = {
-  name: "Monzo 2019: new servers with nothing on them",
+  name: "Monzo 2019: empty replicas answer quorum reads",
   durationMs: 20_000,
   sites: ["london", "dublin", "paris"],
   cluster: {
@@ -51,30 +52,31 @@ export const monzo2019: Outage = {
   id: "monzo-2019",
   who: "Monzo",
   when: "29 July 2019",
-  title: "Why does my balance say nothing?",
+  title: "Where did my balance go?",
   facts: [
-    { says: "A bank keeps each record on three servers, and asks two of the three.", source: report },
-    { says: "It adds new servers to the old ones.", source: report },
-    { says: "They answer at once, with nothing on them.", source: report },
+    { says: "A bank stores each record on three replicas, and reads from a quorum of two.", source: report },
+    { says: "It adds new servers to the cluster.", source: report },
+    { says: "They skip bootstrapping, and serve reads before they have any data.", source: report },
   ],
   question: {
-    ask: "Two of your three servers are new and empty. What is your balance?",
-    answers: ["The right one, from the full server", "Nothing, as if you had no account", "An error"],
+    ask: "Two of your account’s three replicas are new and empty. What balance do you see?",
+    answers: ["The right one, from the old replica", "Nothing, as if you had no account", "An error"],
     right: 1,
     byMs: 4200,
   },
   cameTo: {
-    says: "From about 13:10 some could not log in or pay, or saw wrong balances. Most of it was repaired that day.",
+    says: "From about 13:10, some customers could not log in or pay, or saw wrong balances. Most of it was fixed that day.",
     source: report,
   },
   measured: ({ metrics }) =>
     metrics.staleReads === 0
-      ? "Every balance was there whenever somebody asked."
-      : `${metrics.staleReads} times somebody asked for a balance that was saved, and saw nothing.`,
-  simplified: "Monzo had 21 servers and added six: the lab has three, and changes two for empty ones.",
+      ? "Every read returned the right balance."
+      : `${metrics.staleReads} stale reads returned nothing for a balance that existed.`,
+  simplified:
+    "Monzo added six servers to 21, whereas the simulation has three and replaces two with empty ones.",
   incident,
   cure: {
-    says: "One new server at a time, and the next when it is full: then one of any two knows.",
+    says: "Add one server at a time and let it finish bootstrapping, so that every quorum has the data.",
     scenario: {
       ...incident,
       name: "Monzo 2019: one new server at a time",
@@ -93,7 +95,7 @@ export const monzo2019: Outage = {
   },
   act: {
     id: "monzo-2019",
-    title: "New, and empty",
+    title: "Empty replicas",
     minutes: 7,
     cluster: {
       ...{ mode: "quorum", quorum: { n: 3, r: 2, w: 2 } },
@@ -103,18 +105,18 @@ export const monzo2019: Outage = {
     task: { do: "write", ask: "Write a line.", by: "route" },
     traffic: { ratePerSec: 10 },
     say: {
-      predict: "Monzo, a bank, 2019. Three servers have every balance, and two of them are asked.",
-      break: "Two of the three are new now, and there is nothing on them. Look at what you wrote.",
-      see: "“I have nothing” and “there is nothing” sound the same.",
-      explain: "One new server at a time, and the next when it is full: then one of any two knows.",
+      predict: "Monzo, a bank, in 2019. Every balance has three replicas, and a read needs a quorum of two.",
+      break: "Two of the three replicas have been replaced by empty servers. Look for what you wrote.",
+      see: "Two empty replicas form a quorum, and they agree that your data does not exist.",
+      explain: "Add one server at a time and let it finish bootstrapping, so that every quorum has the data.",
     },
     predict: {
-      ask: "Two of three servers are replaced by empty ones, and two are asked. Who sees what was saved?",
+      ask: "Two of three replicas are replaced by empty ones, and a read needs two. Who still sees their data?",
       answers: ["Everybody", "Not everybody", "Nobody"],
       whyNot: [
-        "The two that are asked may both be the empty ones.",
+        "A read quorum may consist of the two empty replicas.",
         "",
-        "Whoever’s question reaches the full server still sees it.",
+        "A read that reaches the old replica still finds the data.",
       ],
       truth: { metric: "staleShare", upTo: [0.01, 0.9, 1] },
     },
@@ -125,6 +127,7 @@ export const monzo2019: Outage = {
     ],
     seeMs: 12_000,
     result: "failover",
+    takeaway: takeawayFor("bootstrapping"),
     expect: [{ metric: "staleShare", atLeast: 0.02, atMost: 0.9 }],
   },
 };

@@ -64,9 +64,9 @@ export function people(
   }));
 }
 
-/** "16 payments are gone", "1 payment is gone", "No payment is gone". */
+/** "16 payments were lost", "1 payment was lost", "No payments were lost". */
 export function gone(count: number, one: string): string {
-  return count > 1 ? `${count} ${one}s are gone` : `${count === 0 ? "No" : 1} ${one} is gone`;
+  return count === 1 ? `1 ${one} was lost` : `${count === 0 ? "No" : count} ${one}s were lost`;
 }
 
 export const inSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;

@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { onceBegun } from "../bundled/bundled-lesson";
 import { inSeconds, type Outage, people, type Source } from "./outage";
 
@@ -9,7 +10,7 @@ const report: Source = {
 };
 
 const incident: Outage["incident"] = {
-  name: "PagerDuty 2013: two of three on one road",
+  name: "PagerDuty 2013: two of three sites share a network path",
   durationMs: 20_000,
   sites: ["dallas", "los-angeles", "oregon"],
   cluster: { preset: "etcd-raft" },
@@ -32,28 +33,39 @@ export const pagerduty2013: Outage = {
   when: "13 April 2013",
   title: "Are three data centres enough?",
   facts: [
-    { says: "Alarms are sent from three data centres, so that one may fail.", source: report },
-    { says: "Two of the three hang on the same junction of networks.", source: report },
-    { says: "The junction fails. The third data centre is well.", source: report },
+    {
+      says: "Alerts are sent from three data centres, so that the service can survive losing one.",
+      source: report,
+    },
+    { says: "Two of them share a failure domain: the same network peering point.", source: report },
+    { says: "The peering point fails. The third data centre is healthy.", source: report },
   ],
   question: {
     ask: "Two of three data centres are cut off. What does the third one do?",
-    answers: ["It goes on alone", "It waits: one of three is no majority", "It goes on, but slower"],
+    answers: [
+      "It carries on alone",
+      "It waits, because it has no majority",
+      "It carries on, but more slowly",
+    ],
     right: 1,
     byMs: 5300,
   },
-  cameTo: { says: "One data centre was not enough: alarms came late, and requests failed.", source: report },
+  cameTo: {
+    says: "One data centre was not enough for a quorum: alerts were delayed, and requests failed.",
+    source: report,
+  },
   measured: ({ metrics }) =>
     metrics.downMs < 1000
-      ? "Alarms went out all the time."
-      : `For ${inSeconds(metrics.downMs)} no alarm could be saved.`,
-  simplified: "The lab cuts the two off at one stroke: there it began with a junction that worked badly.",
+      ? "Alerts were accepted throughout."
+      : `No alerts were accepted for ${inSeconds(metrics.downMs)}.`,
+  simplified:
+    "The simulation isolates both sites at once, whereas the real outage began with a degraded peering point.",
   incident,
   cure: {
-    says: "Three roads for three data centres: a broken one takes one of them, and two still agree.",
+    says: "Put each data centre in its own failure domain, so that one fault still leaves a majority.",
     scenario: {
       ...incident,
-      name: "PagerDuty 2013: three on three roads",
+      name: "PagerDuty 2013: three independent network paths",
       sites: ["dallas", "chicago", "oregon"],
       timeline: [
         { atMs: 5000, do: "isolate", site: "oregon" },
@@ -67,26 +79,27 @@ export const pagerduty2013: Outage = {
   },
   act: {
     id: "pagerduty-2013",
-    title: "Three sites on two roads",
+    title: "A shared network path",
     minutes: 7,
     cluster: { preset: "etcd-raft" },
     cities: 3,
     task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
     traffic: { ratePerSec: 2 },
     say: {
-      predict: "PagerDuty, 2013. Three data centres, so that one may fail. Two of them hang on one road.",
-      break: "The road is broken. One data centre is well. Keep voting.",
-      see: "It is healthy, it hears you, and it says no. Why?",
+      predict:
+        "PagerDuty, 2013. Three data centres should survive the loss of one. But two of them share a network path.",
+      break: "The shared path has failed. One data centre is still healthy. Keep voting.",
+      see: "That data centre was up and reachable, yet it would not save your votes. Why?",
       explain:
-        "One of three is no majority. Three data centres are as safe as the road that two of them share.",
+        "One of three is not a majority. Two sites were in the same failure domain, so a single fault took out both.",
     },
     predict: {
       ask: "Two of three data centres are cut off. When can you vote again?",
-      answers: ["At once: the third goes on", "When the road is mended", "Never"],
+      answers: ["At once: the third carries on", "When the network is repaired", "Never"],
       whyNot: [
-        "One of three is no majority, and may not decide.",
+        "One of three is a minority, so it cannot commit.",
         "",
-        "Once they hear each other, they are a majority again.",
+        "Once they reconnect, there is a majority again.",
       ],
       truth: { metric: "downMs", upTo: [6000, 120_000, 3_600_000] },
     },
@@ -96,6 +109,7 @@ export const pagerduty2013: Outage = {
     ],
     seeMs: 6000,
     result: "failover",
+    takeaway: takeawayFor("failure-domain"),
     expect: [
       { metric: "downMs", atLeast: 9000, atMost: 25_000 },
       { metric: "lostWrites", equals: 0 },

@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { onceBegun } from "../bundled/bundled-lesson";
 import { gone, type Outage, people, type Source } from "./outage";
 
@@ -9,7 +10,7 @@ const report: Source = {
 };
 
 const incident: Outage["incident"] = {
-  name: "Razorpay 2019: saved, but not yet on disk",
+  name: "Razorpay 2019: acknowledged, but not yet on disk",
   durationMs: 18_000,
   sites: ["mumbai", "pune"],
   cluster: { preset: "rds-multi-az", ack: "off" },
@@ -26,32 +27,36 @@ export const razorpay2019: Outage = {
   id: "razorpay-2019",
   who: "Razorpay",
   when: "December 2019",
-  title: "Is what was saved still there?",
+  title: "Did every payment survive?",
   lasted: "2 minutes",
   facts: [
-    { says: "A payment service has a main database, and a second one is kept ready.", source: report },
-    { says: "The main one fails, and the second one takes over by itself.", source: report },
+    { says: "A payment service runs a primary database with a standby.", source: report },
+    { says: "The primary fails, which triggers an automatic failover.", source: report },
     { says: "After about 110 seconds the service is back.", source: report },
   ],
   question: {
-    ask: "The second database has taken over. Are all confirmed payments there?",
-    answers: ["Yes, that is what it is for", "No, the last ones are missing", "No, none of that day"],
+    ask: "The standby has been promoted. Does it have every confirmed payment?",
+    answers: [
+      "Yes, that is what it is for",
+      "No, the most recent are missing",
+      "No, the whole day is missing",
+    ],
     right: 1,
     byMs: 5900,
   },
   cameTo: {
-    says: "Five further copies stopped: they were sent records under keys that they had already.",
+    says: "Replication to five other replicas stopped with duplicate-key errors.",
     source: report,
   },
   measured: ({ metrics }) => `${gone(metrics.lostWrites, "confirmed payment")}.`,
   simplified:
-    "The lab has no further copies, and shows one way to lose data: it says “saved” before the disk has it.",
+    "The simulation omits those replicas, and shows one way to lose data: acknowledging a write before it is on disk.",
   incident,
   cure: {
-    says: "First both disks, then the answer: every payment waits a little longer, and none is lost.",
+    says: "Use synchronous replication to both disks. Each payment takes a little longer, and none is lost.",
     scenario: {
       ...incident,
-      name: "Razorpay 2019: on both disks first",
+      name: "Razorpay 2019: acknowledged only when on both disks",
       cluster: { preset: "rds-multi-az", ack: "sync" },
       expect: [
         { metric: "failovers", equals: 1 },
@@ -61,22 +66,27 @@ export const razorpay2019: Outage = {
   },
   act: {
     id: "razorpay-2019",
-    title: "Is what was saved there?",
+    title: "Did every payment survive?",
     minutes: 7,
     cluster: { preset: "rds-multi-az", ack: "off" },
     cities: 2,
     task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
     traffic: { ratePerSec: 5 },
     say: {
-      predict: "Razorpay, 2019. Payments go to one database, and a second one is kept ready.",
-      break: "The first one fails. Keep voting: the second one takes over by itself.",
-      see: "Everything works again. Is everything there?",
-      explain: "“Saved” was said before the disk had it. It means what the settings say it means.",
+      predict: "Razorpay, 2019. Payments are written to a primary database, which has a standby.",
+      break: "The primary is about to crash. Keep voting: failover is automatic.",
+      see: "The service is back. Is all the data still there?",
+      explain:
+        "Writes were acknowledged before they reached the disk. Durability depends on how the database is configured.",
     },
     predict: {
-      ask: "The second database has taken over. Is everything there that was saved?",
-      answers: ["Yes, that is what it is for", "No, the last moments are missing", "No, nothing is"],
-      whyNot: ["“Saved” was said before the second one had it.", "", "All that was copied before is there."],
+      ask: "The primary crashes and the standby is promoted. Does it have every saved vote?",
+      answers: ["Yes, that is what it is for", "No, the most recent are missing", "No, it has none"],
+      whyNot: [
+        "Votes were acknowledged before the standby had them.",
+        "",
+        "Everything that was replicated earlier survives.",
+      ],
       truth: { metric: "lostShare", upTo: [0, 0.5, 1] },
     },
     break: [
@@ -86,6 +96,7 @@ export const razorpay2019: Outage = {
     ],
     seeMs: 15_000,
     result: "failover",
+    takeaway: takeawayFor("durability"),
     expect: [
       { metric: "lostWrites", atLeast: 1 },
       { metric: "lostShare", atLeast: 0.0001, atMost: 0.5 },

@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { onceBegun } from "../bundled/bundled-lesson";
 import { inSeconds, type Outage, people, type Source } from "./outage";
 
@@ -17,7 +18,7 @@ const before: NonNullable<Outage["incident"]["timeline"]> = [
 ];
 
 const incident: Outage["incident"] = {
-  name: "Stripe 2019: two copies asleep, and no new leader",
+  name: "Stripe 2019: two stalled replicas, and no new leader",
   durationMs: 24_000,
   sites: [...sites],
   cluster: { preset: "mongodb-replica-set" },
@@ -34,33 +35,37 @@ export const stripe2019: Outage = {
   id: "stripe-2019",
   who: "Stripe",
   when: "10 July 2019",
-  title: "Two copies were asleep",
+  title: "Two stalled replicas",
   lasted: "2 hours",
   facts: [
-    { says: "Several copies of the data vote on who leads.", source: report },
-    { says: "Two of them stopped working four days ago, and still say that they are well.", source: report },
+    { says: "A database cluster chooses its leader by election.", source: report },
+    { says: "Two replicas stalled four days ago, but still pass their health checks.", source: report },
     { says: "Now the leader fails.", source: report },
   ],
   question: {
-    ask: "Two of five copies sleep, and the leader is gone. Who takes over?",
-    answers: ["One of the two that are awake", "Nobody: two of five are no majority", "One that was asleep"],
+    ask: "Two of five servers are stalled, and the leader has crashed. Who takes over?",
+    answers: [
+      "One of the two healthy replicas",
+      "Nobody: two of five is not a majority",
+      "One of the stalled replicas",
+    ],
     right: 1,
     byMs: 7900,
   },
   cameTo: {
-    says: "Most requests failed for 27 minutes, until all copies were started again, and for 93 more that evening.",
+    says: "Most requests failed for 27 minutes, until the cluster was restarted, and for another 93 minutes that evening.",
     source: report,
   },
   measured: ({ metrics }) => `Nobody could pay for ${inSeconds(metrics.downMs)}.`,
   simplified:
-    "There a fault in the database’s program kept the others from choosing: here it is a missing majority.",
+    "At Stripe a database bug blocked the election, whereas in the simulation the cause is a missing majority.",
   clock: { atMs: 8000, utc: "2019-07-10T16:35:00Z", timesAsFast: 150 },
   incident,
   cure: {
-    says: "Somebody looks whether each copy works, not only whether it answers, and wakes them in time.",
+    says: "Check that each replica makes progress, not just that it responds, and fix stalled ones early.",
     scenario: {
       ...incident,
-      name: "Stripe 2019: two copies asleep, and woken in time",
+      name: "Stripe 2019: the stalled replicas are found in time",
       timeline: [...before, ...woken(7000)],
       expect: [
         { metric: "downMs", atMost: 7000 },
@@ -70,7 +75,7 @@ export const stripe2019: Outage = {
   },
   act: {
     id: "stripe-2019",
-    title: "Two copies were asleep",
+    title: "Two stalled replicas",
     minutes: 7,
     cluster: { preset: "mongodb-replica-set" },
     cities: 5,
@@ -78,18 +83,20 @@ export const stripe2019: Outage = {
     task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
     traffic: { ratePerSec: 2 },
     say: {
-      predict: "Stripe, 2019. Five cities have your votes, and three of them must agree on who leads.",
-      break: "Two copies sleep, and nobody notices. Keep voting. Now the leader fails, too.",
-      see: "The sleepers wake. Two were awake all along: why did neither of them lead?",
-      explain: "A spare that has failed unnoticed costs nothing, until the day you need it.",
+      predict:
+        "Stripe, 2019. Five cities replicate your votes, and it takes three of them to elect a leader.",
+      break: "Two replicas have stalled, and nobody has noticed. Keep voting. Next, the leader crashes.",
+      see: "The stalled replicas are back. Two others were healthy all along: why was neither elected?",
+      explain:
+        "Stripe’s stalled replicas still looked healthy: a grey failure. You only miss that redundancy when something else fails.",
     },
     predict: {
-      ask: "Two of five copies sleep, and the leader fails. When can you vote again?",
-      answers: ["Soon, another takes over", "When the sleepers wake", "Never"],
+      ask: "Two of five servers are stalled, and then the leader crashes. When can you vote again?",
+      answers: ["Soon: another server takes over", "When the stalled servers resume", "Never"],
       whyNot: [
-        "Three of five must agree, and two are awake.",
+        "An election needs three of five, and two are running.",
         "",
-        "With the sleepers awake there is a majority again.",
+        "Once they resume, there is a majority again.",
       ],
       truth: { metric: "downMs", upTo: [7500, 120_000, 3_600_000] },
     },
@@ -100,6 +107,7 @@ export const stripe2019: Outage = {
     ],
     seeMs: 10_000,
     result: "failover",
+    takeaway: takeawayFor("grey-failure"),
     expect: [
       { metric: "downMs", atLeast: 10_000, atMost: 30_000 },
       { metric: "lostWrites", equals: 0 },

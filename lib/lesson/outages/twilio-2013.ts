@@ -1,3 +1,4 @@
+import { takeawayFor } from "../../glossary/glossary";
 import { onceBegun } from "../bundled/bundled-lesson";
 import { gone, type Outage, people, type Source } from "./outage";
 
@@ -16,7 +17,7 @@ const startedAgain: NonNullable<Outage["incident"]["timeline"]> = [
 ];
 
 const incident: Outage["incident"] = {
-  name: "Twilio 2013: the database that woke up empty",
+  name: "Twilio 2013: the primary restarts with no data",
   durationMs: 18_000,
   sites: ["oregon", "virginia", "dublin"],
   cluster: { mode: "active-passive", failover: "manual" },
@@ -36,31 +37,32 @@ export const twilio2013: Outage = {
   title: "Charged again and again",
   facts: [
     {
-      says: "The copies of a database with customers’ balances lose touch with it.",
+      says: "The replicas of a database of account balances lose contact with the primary.",
       source: report,
     },
-    { says: "All of them ask for everything anew, and it is overloaded.", source: report },
-    { says: "Somebody starts it again.", source: report },
+    { says: "They all request a full resynchronisation, which overloads it.", source: report },
+    { says: "An engineer restarts the primary.", source: report },
   ],
   question: {
-    ask: "Say it starts with nothing on it. Its copies still have the balances. What do customers see?",
-    answers: ["Their balance, from a copy", "Nothing: the empty one still leads", "An error"],
+    ask: "Suppose it restarts empty, while the replicas still have the balances. What do customers see?",
+    answers: ["Their balance, from a replica", "Nothing: the empty server is still the primary", "An error"],
     right: 1,
     byMs: 6200,
   },
   cameTo: {
-    says: "Payments no longer reached the balances, so cards were charged again. It hit 1.4 percent of the customers.",
+    says: "Payments did not update the balances, so cards were charged repeatedly. This affected 1.4% of customers.",
     source: report,
   },
-  measured: ({ metrics }) => `${gone(metrics.lostWrites, "payment")} from the balances.`,
-  simplified: "The lab starts the database empty, and has no program that charges cards.",
+  measured: ({ metrics }) => `${gone(metrics.lostWrites, "balance update")}.`,
+  simplified:
+    "The simulation restarts the primary with an empty disk, and omits the billing system that charged the cards.",
   clock: { atMs: 6000, utc: "2013-07-18T09:42:00Z", timesAsFast: 230 },
   incident,
   cure: {
-    says: "A copy that has the data takes over, and the one that was started again learns from it.",
+    says: "Promote a replica that has the data, and let the restarted server catch up from it.",
     scenario: {
       ...incident,
-      name: "Twilio 2013: the database that woke up empty may not lead",
+      name: "Twilio 2013: a replica with the data is promoted",
       cluster: { preset: "postgres-async" },
       timeline: startedAgain,
       expect: [{ metric: "lostWrites", atMost: 1 }, { final: { site: "oregon", role: "replica" } }],
@@ -68,22 +70,24 @@ export const twilio2013: Outage = {
   },
   act: {
     id: "twilio-2013",
-    title: "The empty one still leads",
+    title: "The primary restarts empty",
     minutes: 7,
     cluster: { mode: "active-passive", failover: "manual" },
     cities: 3,
     task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
     traffic: { ratePerSec: 2 },
     say: {
-      predict: "Twilio, 2013. A database with balances is overloaded, and somebody starts it again.",
-      break: "It is back within a second, with nothing on it. Its copies still have your votes.",
-      see: "Who leads? And how many votes are there?",
-      explain: "Who led before a restart need not be the one who knows most after it.",
+      predict:
+        "Twilio, 2013. The primary that stores account balances is overloaded, so an engineer restarts it.",
+      break: "It is back within a second, with no data. The replicas still have your votes.",
+      see: "Which city is the primary, and how many votes are left?",
+      explain:
+        "The replicas copied the empty primary, so replication did not make your votes durable. Promote the server that has the data.",
     },
     predict: {
-      ask: "The leader starts again with nothing on it. Its copies have all votes. What do you see?",
-      answers: ["All votes, from a copy", "The old votes are gone"],
-      whyNot: ["The empty one leads again, and the copies follow it.", ""],
+      ask: "The primary restarts with an empty disk. Its replicas have every vote. What do you see?",
+      answers: ["All votes, from a replica", "The old votes are gone"],
+      whyNot: ["The empty server is primary again, and the replicas copy it.", ""],
       truth: { metric: "lostShare", upTo: [0, 1] },
     },
     break: [
@@ -93,6 +97,7 @@ export const twilio2013: Outage = {
     ],
     seeMs: 10_000,
     result: "failover",
+    takeaway: takeawayFor("durability"),
     expect: [{ metric: "lostShare", atLeast: 0.05 }],
   },
 };

@@ -1,0 +1,124 @@
+import { takeawayFor } from "../../glossary/glossary";
+import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
+
+/** The partition of the `a2-*` scenarios: the primary keeps its local clients, but loses the coordinator. */
+const primaryCutOff: Omit<ActInput, "id" | "title" | "say"> = {
+  minutes: 5,
+  cities: 3,
+  task: { do: "vote", ask: "Pizza on Friday?", by: "site" },
+  traffic: { ratePerSec: 6 },
+  break: [{ ...onceBegun, do: "partition", groups: [["$leader"], ["$replicas", "coordinator"]] }],
+  seeMs: 18_000,
+  result: "failover",
+};
+
+const whoWrites: Pick<Question, "answers" | "truth"> = {
+  answers: ["Neither", "Only the new primary", "Both primaries"],
+  truth: { metric: "sidesThatSaved", upTo: [0, 1, 2] },
+};
+
+const noFencing: ActInput = {
+  ...primaryCutOff,
+  id: "no-fencing",
+  title: "Failover without fencing",
+  cluster: { mode: "active-passive", fencing: [] },
+  say: {
+    predict:
+      "We will cut the primary off from its replicas and the coordinator. It keeps running, and nothing tells it to stop.",
+    break: "The coordinator gets no heartbeats, so it will promote a replica. Keep voting.",
+    see: "Count the primaries on the map. Compare your total with somebody on the other side.",
+    explain:
+      "That was split brain: two primaries with different histories. When the partition healed, the old one’s votes were discarded.",
+  },
+  predict: {
+    ...whoWrites,
+    ask: "The primary is cut off but still running, and a replica is promoted. Which of them accepts votes?",
+    whyNot: [
+      "Each believes that it is the only primary.",
+      "Nobody can tell the old primary that it was replaced.",
+      "",
+    ],
+  },
+  takeaway: takeawayFor("split-brain"),
+  expect: [
+    { metric: "sidesThatSaved", equals: 2 },
+    { metric: "splitBrainMs", atLeast: 10_000 },
+    { metric: "lostWrites", atLeast: 10 },
+  ],
+};
+
+const lease: ActInput = {
+  ...primaryCutOff,
+  id: "fencing-with-a-lease",
+  title: "Fencing with a lease",
+  cluster: { preset: "postgres-async" },
+  say: {
+    predict:
+      "Now the primary needs a three-second lease from the coordinator. Nobody else is promoted until that lease has expired.",
+    break: "The same partition. The primary can no longer renew its lease. Keep voting.",
+    see: "Count the primaries again. What does the old one do with your votes?",
+    explain:
+      "That is fencing: the old primary stopped before the new one started. But what it accepted in its last seconds was still lost.",
+  },
+  predict: {
+    ...whoWrites,
+    ask: "The primary cannot renew its lease, and a replica is promoted. Which of them accepts votes?",
+    whyNot: [
+      "The new primary gets a lease once the old one expires.",
+      "",
+      "The old primary stops when its lease expires.",
+    ],
+  },
+  takeaway: takeawayFor("fencing"),
+  expect: [
+    { metric: "sidesThatSaved", equals: 1 },
+    { metric: "splitBrainMs", equals: 0 },
+    { metric: "failovers", equals: 1 },
+    { metric: "lostWrites", atLeast: 1 },
+  ],
+};
+
+const leaseAndSync: ActInput = {
+  ...primaryCutOff,
+  id: "fencing-and-sync",
+  title: "Can we avoid the data loss?",
+  cluster: { preset: "postgres-sync" },
+  say: {
+    predict:
+      "We keep the lease and add synchronous replication: a replica must confirm each vote before it is saved.",
+    break: "The same partition once more. Keep voting, and note which of your votes say “saved”.",
+    see: "Did the old primary acknowledge any votes after it was cut off?",
+    explain:
+      "Fencing prevents two primaries, and synchronous replication prevents lost writes. The cut-off side pays with downtime.",
+  },
+  predict: {
+    ask: "Replication is now synchronous. The primary is cut off and replaced. Which saved votes are lost?",
+    answers: ["None", "Those from its last seconds"],
+    whyNot: ["", "With no replica in reach, it never acknowledged those."],
+    truth: { metric: "lostShare", upTo: [0, 1] },
+  },
+  takeaway: takeawayFor("sync-replication"),
+  expect: [
+    { metric: "lostShare", equals: 0 },
+    { metric: "lostWrites", equals: 0 },
+    { metric: "splitBrainMs", equals: 0 },
+    { metric: "failovers", equals: 1 },
+  ],
+};
+
+export const splitBrain: BundledLesson = {
+  id: "split-brain",
+  group: "One primary",
+  card: { title: "Split brain and fencing", line: "Two primaries at once, and how a lease prevents it" },
+  lesson: {
+    name: "Split brain and fencing",
+    minutes: 15,
+    topics: ["Split brain", "Fencing", "Lease", "Network partition", "Synchronous replication"],
+    objectives: [
+      "Explain how a network partition and a failover can produce two primaries.",
+      "Describe how a lease fences a primary that nobody can reach.",
+      "Explain why fencing alone does not prevent lost writes.",
+    ],
+    acts: [noFencing, lease, leaseAndSync],
+  },
+};
