@@ -20,19 +20,19 @@ const lines: Readonly<Record<string, readonly string[]>> = {
     "active-directory-by-object active-directory-two-attributes",
     "lost-disk",
   ],
-  "Two leaders": [
+  "Split brain and false failovers": [
     "a2-split-brain a2-prevented a2-prevented-without-loss split-brain-prevented",
     "a11-double-promotion a11-prevented",
     "a13-flapping a13-prevented",
     "a14-paused-primary a14-prevented paused-primary",
   ],
-  "Nobody is served": [
+  Downtime: [
     "a22-stale-route a22-prevented",
     "a23-store-minority a23-prevented",
     "galera-minority-refuses",
     "quick-restart",
   ],
-  "Old reads": [
+  "Stale reads": [
     "a3-stale-read a3-prevented a3-prevented-by-apply",
     "a4-own-write-missing a4-prevented a4-prevented-by-pin",
     "a5-back-in-time a5-prevented",
@@ -43,12 +43,12 @@ const lines: Readonly<Record<string, readonly string[]>> = {
     "a20-phantom a20-prevented",
     "cosmosdb-without-token cosmosdb-session-token",
   ],
-  Clocks: [
+  "Clock skew": [
     "fast-clock-lww fast-clock-lww-hlc hybrid-clock-with-a-limit",
     "a7-clock-skew a7-prevented",
     "a24-future-tombstone a24-prevented",
   ],
-  Merges: [
+  "Write conflicts": [
     "votes-lww votes-crdt",
     "a8-siblings a8-settled-by-hand",
     "a8-false-sibling a8-prevented",
@@ -60,12 +60,12 @@ const lines: Readonly<Record<string, readonly string[]>> = {
     "couchbase-more-updates-win",
     "galera-first-committer-wins",
   ],
-  "Done twice, or back again": [
+  "Duplicate writes and resurrected data": [
     "a21-duplicate a21-prevented",
     "a9-resurrected a9-prevented a9-prevented-by-stability",
     "a9-active-active-resurrected a9-active-active-prevented a9-active-active-prevented-by-stability",
   ],
-  "Nothing goes wrong": ["healthy-async", "switchover", "drain-to-active-active"],
+  "Normal operation": ["healthy-async", "switchover", "drain-to-active-active"],
 };
 
 /** A cure stands beside its fault, so it need not say that it prevents something. */
@@ -88,7 +88,7 @@ export const groups: readonly Group[] = Object.entries(lines).map(([title, rows]
 
 /** Found by machine, one for each promise that a kind of cluster does not keep. */
 export const smallest: Group = {
-  title: "The smallest run that breaks each promise, found by machine",
+  title: "Minimal counterexamples, found by automated search",
   rows: smallestScenarios.map((each) => ({ fault: story(each), cures: [] })),
 };
 

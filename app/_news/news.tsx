@@ -1,7 +1,6 @@
 import { outages } from "@/lib/lesson/outages/all";
 import type { Outage } from "@/lib/lesson/outages/outage";
 import { outageAt } from "../_kit/pages";
-import { Wordmark } from "../_kit/wordmark";
 import { ServedStrip } from "../_solo/served-strip";
 import { StoryGroups } from "./story-groups";
 
@@ -12,13 +11,13 @@ export type Strips = Readonly<Record<string, readonly number[]>>;
 export function News({ strips }: { readonly strips: Strips }) {
   return (
     <div className="mx-auto w-full max-w-[80.4em] px-10 pt-4 pb-20 text-[clamp(1rem,1.171vw,1.75rem)] max-lg:px-5">
-      <header>
-        <Wordmark className="min-h-11" />
-      </header>
       <main>
-        <h1 className="-ml-0.5 pt-1.5 pb-6 font-strong text-[2.625em] leading-[1.06] tracking-[-0.045em] max-lg:text-headline">
-          They made the news. <span className="text-muted max-sm:block">Live through one.</span>
+        <h1 className="-ml-0.5 pt-1.5 pb-2 font-strong text-[2.625em] leading-[1.06] tracking-[-0.045em] max-lg:text-headline">
+          Real outages. <span className="text-muted max-sm:block">Replay one in a minute.</span>
         </h1>
+        <p className="pb-4 text-muted">
+          Each strip shows availability during the simulation. The duration is that of the real incident.
+        </p>
         <ol>
           {outages.map((outage) => (
             <li key={outage.id} className="border-t border-line">
@@ -28,7 +27,7 @@ export function News({ strips }: { readonly strips: Strips }) {
         </ol>
         <section aria-labelledby="others" className="mt-20">
           <h2 id="others" className="mb-5 font-strong text-headline tracking-[-0.04em]">
-            What else can go wrong
+            More failure scenarios, and their fixes
           </h2>
           <StoryGroups />
         </section>

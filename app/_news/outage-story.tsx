@@ -33,8 +33,8 @@ const scriptOf = (outage: Outage, part: Part) =>
 function thenAt({ clock, who }: Outage, atMs: number) {
   if (clock === undefined || atMs < clock.atMs) return null;
   const then = new Date(Date.parse(clock.utc) + (atMs - clock.atMs) * clock.timesAsFast);
-  const pace = clock.timesAsFast === 1 ? "as fast" : `${clock.timesAsFast} times as fast`;
-  return { clock: then.toISOString().slice(11, 19), pace: `UTC, at ${who}. The lab runs ${pace}.` };
+  const pace = clock.timesAsFast === 1 ? "in real time" : `${clock.timesAsFast} times as fast`;
+  return { clock: then.toISOString().slice(11, 19), pace: `UTC at ${who}. Simulated ${pace}.` };
 }
 
 /** An outage that can be lived through: what is known, one question, the run, and what would have helped. */
@@ -53,7 +53,7 @@ export function OutageStory({ id }: { readonly id: string }) {
     };
   }, [outage]);
   return (
-    <main className="grid min-h-dvh bg-canvas text-[clamp(1rem,1.318vw,1.75rem)] lg:h-dvh lg:grid-cols-[26.1em_minmax(0,1fr)] lg:grid-rows-[auto_minmax(0,1fr)_auto]">
+    <main className="grid min-h-page bg-canvas text-[clamp(1rem,1.318vw,1.75rem)] lg:h-page lg:grid-cols-[26.1em_minmax(0,1fr)] lg:grid-rows-[auto_minmax(0,1fr)_auto]">
       <Opening outage={outage} isShort={told.incident !== undefined} />
       {desk === null ? (
         <div className="max-lg:h-[38dvh] lg:row-span-2" />
@@ -121,14 +121,14 @@ function Stage({
 
   if (free !== null) {
     return (
-      <div className="fixed inset-0 z-30 overflow-auto bg-canvas text-base">
+      <div className="fixed inset-0 z-30 overflow-auto bg-canvas text-base [--nav-height:0px]">
         <SoloPage place={free} isEmbedded={false} onBack={() => setFree(null)} />
       </div>
     );
   }
   if (asked !== null) {
     return (
-      <div className="fixed inset-0 z-30 overflow-auto bg-canvas text-base">
+      <div className="fixed inset-0 z-30 overflow-auto bg-canvas text-base [--nav-height:0px]">
         <WhatIf
           {...{ scenario: asked, mine: picture?.preset ?? null, nameOf: cityName }}
           onOpen={(scenario) => {
@@ -146,7 +146,7 @@ function Stage({
       <div className="relative min-h-0 max-lg:h-[38dvh] lg:col-start-2 lg:row-span-2 lg:row-start-1">
         {picture === null ? (
           <p role="status" className="flex h-full items-center justify-center text-muted">
-            Waking the cities…
+            Starting the simulation…
           </p>
         ) : (
           <WorldMap {...facts} room={isWide ? room : onPhone} mark={0.8} />
@@ -154,7 +154,7 @@ function Stage({
         {state !== null && <OutageCard outage={state.picture.outage} atMs={state.atMs} />}
       </div>
       <section
-        aria-label={isTold ? "What came of it" : "One question"}
+        aria-label={isTold ? "Outcome" : "Prediction"}
         className="bg-surface px-[2.2em] pb-[1.6em] max-lg:px-5 max-lg:pt-4 lg:col-start-1 lg:row-start-2 lg:overflow-auto lg:border-r lg:border-line"
       >
         {isTold ? (

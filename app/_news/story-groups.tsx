@@ -12,8 +12,8 @@ export function StoryGroups() {
     <>
       <input
         type="search"
-        aria-label="Find a story"
-        placeholder="Find a story: clock, cart, etcd…"
+        aria-label="Find a scenario"
+        placeholder="Find a scenario: clock, cart, etcd…"
         value={words}
         maxLength={60}
         className="min-h-13 w-full rounded-2xl bg-surface px-5 text-words inset-ring-[1.5px] inset-ring-outline placeholder:text-muted lg:max-w-md"
@@ -21,7 +21,7 @@ export function StoryGroups() {
       />
       <p role="status" className={found.length > 0 ? "sr-only" : "mt-6 text-muted"}>
         {found.length === 0
-          ? "No story has these words."
+          ? "No scenarios match your search."
           : isSearch && `${found.reduce((sum, { rows }) => sum + rows.length, 0)} found`}
       </p>
       {found.map((group) => (

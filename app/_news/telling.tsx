@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import { outages } from "@/lib/lesson/outages/all";
 import type { Fact, Outage } from "@/lib/lesson/outages/outage";
+import { WithTerms } from "../_glossary/term";
 import { cx } from "../_kit/cx";
 import { quotable } from "../_kit/own-words";
 import { outageAt, pageAt } from "../_kit/pages";
@@ -23,7 +24,9 @@ export function Opening({ outage, isShort }: { readonly outage: Outage; readonly
       </h1>
       {!isShort && (
         <>
-          <p className="leading-[1.45] text-muted">{facts.map(({ says }) => says).join(" ")}</p>
+          <p className="leading-[1.45] text-muted">
+            <WithTerms text={facts.map(({ says }) => says).join(" ")} />
+          </p>
           <Sources facts={facts} />
         </>
       )}
@@ -36,7 +39,7 @@ function Sources({ facts }: { readonly facts: readonly Fact[] }) {
   const reports = [...new Set(facts.map(({ source }) => source))];
   return (
     <details className="mt-[0.3em] text-[0.83em] text-muted">
-      <summary className="min-h-8 cursor-pointer py-1.5">Who says so?</summary>
+      <summary className="min-h-8 cursor-pointer py-1.5">Sources</summary>
       <ul className="space-y-2.5 pt-1 pb-2">
         {reports.map((report) => (
           <li key={report.url}>
@@ -106,10 +109,10 @@ export function Question({
       </div>
       <p role="status" className="pt-[0.7em] text-[0.89em] text-muted">
         {isOver
-          ? "Counting what came of it…"
+          ? "Calculating the result…"
           : isWaiting
-            ? "The run waits for your answer."
-            : answer !== null && "Now watch."}
+            ? "Choose an answer to continue."
+            : answer !== null && "Now watch what happens."}
       </p>
     </>
   );
@@ -146,25 +149,33 @@ export function Outcome({
   return (
     <div aria-live="polite">
       <h2 className="pb-[0.55em] font-strong text-[1.28em] leading-[1.2] tracking-[-0.035em] text-balance">
-        {isCure ? cure.says : `${question.answers[question.right]}.`}
+        {isCure ? <WithTerms text={cure.says} /> : `${question.answers[question.right]}.`}
       </h2>
       {!isCure && answer !== null && (
         <p className="-mt-[0.3em] pb-[0.7em] text-muted">
           {answer === question.right
-            ? "As you said."
-            : `You said: “${quotable(question.answers[answer] ?? "")}”.`}
+            ? "You were right."
+            : `You predicted: “${quotable(question.answers[answer] ?? "")}”.`}
         </p>
       )}
       <dl className="grid gap-[0.8em]">
-        {!isCure && <Came where={`At ${who}`}>{cameTo.says}</Came>}
-        <Came where={isCure ? "In the lab, without it" : "In the lab, just now"}>{told.incident}</Came>
-        {isCure && <Came where="In the lab, with it">{told.cure ?? "Watch…"}</Came>}
+        {!isCure && (
+          <Came where={`At ${who}`}>
+            <WithTerms text={cameTo.says} />
+          </Came>
+        )}
+        <Came where={isCure ? "Without the fix" : "In this simulation"}>{told.incident}</Came>
+        {isCure && <Came where="With the fix">{told.cure ?? "Running…"}</Came>}
       </dl>
-      {!isCure && <p className="pt-[0.8em] text-[0.83em] text-muted">{simplified}</p>}
+      {!isCure && (
+        <p className="pt-[0.8em] text-[0.83em] text-muted">
+          <WithTerms text={simplified} />
+        </p>
+      )}
       <div className="flex flex-wrap gap-[0.55em] pt-[0.9em]">
         {isCure ? (
           <button type="button" className={plain} onClick={() => onPlay("incident")}>
-            See the outage again
+            Replay the outage
           </button>
         ) : (
           <button type="button" className={cx(button, "bg-text text-canvas")} onClick={() => onPlay("cure")}>

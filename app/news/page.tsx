@@ -2,7 +2,7 @@ import type { Metadata } from "next";
 import { News } from "../_news/news";
 import { pageData } from "../_server/page-data";
 
-export const metadata: Metadata = { title: "They made the news" };
+export const metadata: Metadata = { title: "Real outages" };
 
 /** Each strip is a run of the lab, played when the page is built. */
 export default async function NewsPage() {
