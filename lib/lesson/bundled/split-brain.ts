@@ -1,13 +1,13 @@
 import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
 
-/** The partition of the `a2-*` scenarios: the primary keeps its local clients, but loses the coordinator. */
+/** The `a2-*` scenarios for a class: the primary keeps half of the students, but loses the coordinator. */
 const primaryCutOff: Omit<ActInput, "id" | "title" | "say"> = {
   minutes: 5,
-  cities: 3,
+  leader: "few",
   task: { do: "vote", ask: "Pizza on Friday?", by: "site" },
   traffic: { ratePerSec: 6 },
-  break: [{ ...onceBegun, do: "partition", groups: [["$leader"], ["$replicas", "coordinator"]] }],
+  break: [{ ...onceBegun, do: "partition", groups: [["$few"], ["$many", "coordinator"]] }],
   seeMs: 18_000,
   result: "failover",
 };
@@ -24,7 +24,7 @@ const noFencing: ActInput = {
   cluster: { mode: "active-passive", fencing: [] },
   say: {
     predict:
-      "We will cut the primary off from its replicas and the coordinator. It keeps running, and nothing tells it to stop.",
+      "We will cut the primary off from the coordinator and half the class. It keeps running, and nothing tells it to stop.",
     break: "The coordinator gets no heartbeats, so it will promote a replica. Keep voting.",
     see: "Count the primaries on the map. Compare your total with somebody on the other side.",
     explain:
@@ -83,10 +83,12 @@ const leaseAndSync: ActInput = {
   id: "fencing-and-sync",
   title: "Can we avoid the data loss?",
   cluster: { preset: "postgres-sync" },
+  // With three sites the primary ends up alone, so its synchronous replica is always on the side that can promote it.
+  cities: 3,
   say: {
     predict:
-      "We keep the lease and add synchronous replication: a replica must confirm each vote before it is saved.",
-    break: "The same partition once more. Keep voting, and note which of your votes say “saved”.",
+      "Now three cities hold the data. We keep the lease and add synchronous replication: a replica must confirm each vote.",
+    break: "The primary is cut off from both replicas and the coordinator. Keep voting, and note which of your votes say “saved”.",
     see: "Did the old primary acknowledge any votes after it was cut off?",
     explain:
       "Fencing prevents two primaries, and synchronous replication prevents lost writes. The cut-off side pays with downtime.",

@@ -1,0 +1,49 @@
+import { describe, expect, test } from "vitest";
+import { must } from "../../lib/kernel/assert";
+import { promisedAnswers } from "../../lib/lesson/answers";
+import { lessonNamed } from "../../lib/lesson/bundled/all";
+import type { Lesson } from "../../lib/lesson/schema";
+import { valuesIn } from "../../lib/protocol/siblings";
+import { playAct } from "../../lib/tools/lesson/play";
+
+const splitBrain = must(lessonNamed("split-brain"), "the split-brain lesson");
+const clocks = must(lessonNamed("clocks"), "the clocks lesson");
+const vectors = must(clocks.acts[3], "the act on version vectors");
+
+/** Plays an act, and checks its own expectations and the answer to its question. */
+function play(lesson: Lesson, index: number, students: number) {
+  const played = playAct(lesson, index, { seed: students, students, isBrief: true });
+  if (!played.ok) throw new Error(played.error);
+  const { report } = played.value;
+  expect(report.expect.filter(({ ok }) => !ok)).toEqual([]);
+  expect([report.result.truth]).toEqual(promisedAnswers(must(lesson.acts[index], "the act")));
+  return report;
+}
+
+describe.each([2, 3, 12, 40])("with %i students", (students) => {
+  test("a lease limits the writes lost to split brain, and synchronous replication loses none", () => {
+    const lostIn = (index: number) => play(splitBrain, index, students).result.lostWrites;
+    expect(lostIn(0)).toBeGreaterThan(2 * lostIn(1));
+    expect(lostIn(2)).toBe(0);
+  });
+
+  test("version vectors replace the old price and keep both concurrent prices at every site", () => {
+    const { final, result } = play(clocks, 3, students);
+    const prices = Object.values(final).map(({ keys }) => valuesIn(keys.price)?.toSorted());
+    expect(prices).toEqual(Array(students).fill([12, 15]));
+    expect(result.concurrent).toMatchObject({
+      ancestor: { value: 10, vector: [1, 0] },
+      siblings: [
+        { value: 12, vector: [2, 0] },
+        { value: 15, vector: [1, 1] },
+      ],
+    });
+  });
+});
+
+test("without the partition, the price changes are not concurrent", () => {
+  const act = { ...vectors, break: vectors.break.filter((step) => step.do !== "partition") };
+  const { final, result } = play({ ...clocks, acts: [act] }, 0, 3);
+  expect(Object.values(final).map(({ keys }) => keys.price)).toEqual([15, 15, 15]);
+  expect(result.concurrent).toBeUndefined();
+});
