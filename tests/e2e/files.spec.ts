@@ -78,7 +78,7 @@ test("an outage opens at its first moment from a file of its own, and its pictur
   await expect(picture).toHaveAttribute("content", "pagerduty-2013.png");
   expect(existsSync(join(folder, "news", "pagerduty-2013.png"))).toBe(true);
   await page.getByRole("link", { name: "All outages" }).click();
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("They made the news. Live through one.");
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Real outages. Replay one in a minute.");
   expect(stray).toEqual([]);
 });
 
