@@ -3,6 +3,7 @@ import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { CityPicture } from "@/lib/protocol/lab/lesson";
 import type { PodPicture, SitePicture } from "@/lib/protocol/lab/picture";
 import { isHere } from "@/lib/protocol/view";
+import { primaryTerm } from "../_site/names";
 import { siteSentence, siteStateIn } from "../_site/site-state";
 import { type MapCity, type MapLink, type MapSide, mostSides } from "./parts";
 
@@ -43,15 +44,17 @@ export function mapOf(cities: readonly CityPicture[], pod: PodPicture | null): M
       ...sites.map((site) => ({
         ...placeOf(site),
         state: isMember(site, pod) ? siteStateIn(site, pod.view) : ("customer" as const),
-        says: `${isMember(site, pod) ? siteSentence(site, pod.view) : `${site.city}, customer`}${botWords(bots.has(site.id))}`,
+        says: `${isMember(site, pod) ? siteSentence(site, pod.view) : `${site.city}, client`}${botWords(bots.has(site.id))}`,
         isBot: bots.has(site.id),
-        ...(isOneOfFew(site) && isHere(site) && !site.isUnreachable ? { label: `${site.city} leads` } : {}),
+        ...(isOneOfFew(site) && isHere(site) && !site.isUnreachable
+          ? { label: `${site.city} (${primaryTerm(pod)})` }
+          : {}),
         ...(cutOff.includes(site.id) && { state: "suspect" as const, label: `${site.city} cut off` }),
       })),
       ...customers.map((city) => ({
         ...placeOf({ ...city, id: city.site }),
         state: "customer" as const,
-        says: `${city.city}, customer${servedBy(city, pod)}${botWords(city.isBot)}`,
+        says: `${city.city}, client${servedBy(city, pod)}${botWords(city.isBot)}`,
         isBot: city.isBot,
       })),
     ],

@@ -9,7 +9,7 @@ export type MapCity = {
   readonly state: SiteState;
   /** Its state in words, for whoever hears the map: "Mumbai, primary, epoch 3". */
   readonly says: string;
-  /** What is written at it in place of its name: "London leads". */
+  /** What is written at it in place of its name: "London (primary)". */
   readonly label?: string;
   /** The newest event has the largest label. */
   readonly isNews?: boolean;
@@ -33,7 +33,7 @@ export type MapSide = {
   readonly cities: readonly string[];
   /** A side that cannot write is dark. */
   readonly canWrite: boolean;
-  /** A number worth reading from the last row, and what it counts: 14 "votes", 2 "of 5 that decide". */
+  /** A number worth reading from the last row, and what it counts: 14 "votes", 2 "of the 5 voters". */
   readonly figure?: { readonly value: string; readonly unit: string };
   /** Room at the left that a page keeps for its own words: at the top for the first side, at the foot for the last. */
   readonly keeps?: { readonly width: number; readonly height: number };

@@ -43,7 +43,7 @@ export const gapOf = ({ width }: Box) => Math.max(30, width / 30);
 /** They slip sideways as well, so that coasts no longer meet. */
 export const slipOf = (gap: number) => gap * 0.375;
 
-/** What a figure counts, in lines so short that they leave the map its room: "of the 5", "that decide". */
+/** What a figure counts, in lines so short that they leave the map its room: "of the", "5 voters". */
 export function unitLines(unit: string): readonly string[] {
   const off = (at: number) => Math.abs(at - unit.length / 2);
   const middle = [...unit.matchAll(/ /g)].map(({ index }) => index).sort((a, b) => off(a) - off(b))[0];

@@ -336,7 +336,7 @@ function CutHandle({
     <div
       role="slider"
       tabIndex={0}
-      aria-label="Line through the room"
+      aria-label="Partition line"
       aria-orientation="vertical"
       aria-valuemin={0}
       aria-valuemax={100}

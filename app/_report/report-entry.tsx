@@ -39,7 +39,7 @@ export function ReportEntry({ code }: { readonly code: string }) {
   if (report === null) {
     return (
       <MessagePage title="What your class broke">
-        <p role="status">Reading the report. This takes a moment.</p>
+        <p role="status">Loading the report…</p>
       </MessagePage>
     );
   }
@@ -62,7 +62,7 @@ export function ReportEntry({ code }: { readonly code: string }) {
                 href={`/replay/${code}#${token}`}
                 className={`basis-full sheet:basis-auto ${buttonClass("plain", "normal")}`}
               >
-                See it again
+                Watch the replay
               </a>
               <Button onClick={() => print()}>Print</Button>
               <Button onClick={save}>Save</Button>
@@ -83,22 +83,22 @@ function NoReport({ error, code }: { readonly error: ApiError; readonly code: st
   const isLink = ["UNAUTHORIZED", "FORBIDDEN", "NOT_FOUND"].includes(error.code);
   return (
     <MessagePage
-      title={isLink ? "There is no report at this address" : "The report cannot be read now"}
+      title={isLink ? "There is no report at this address" : "The report could not be loaded"}
       actions={
         <>
           <Button tone="main" onClick={() => location.reload()}>
             Try again
           </Button>
           <a href="/" className={buttonClass("plain", "normal")}>
-            To the start page
+            Go to the home page
           </a>
         </>
       }
     >
       <p>
         {isLink
-          ? "Scan the code on the last screen again, or ask your teacher for the whole link."
-          : "The lab server does not answer. Are you still in its network?"}
+          ? "Scan the QR code on the projector again, or ask your teacher for the full link."
+          : "The lab server is not responding. Are you still on the same network?"}
       </p>
     </MessagePage>
   );

@@ -41,7 +41,7 @@ export function ReportSheet({
           <p className="order-last mt-5 min-w-0 flex-1 text-muted sheet:order-none sheet:mt-0 print:text-right">
             <OwnWords>{sentence(report.title || report.lesson)}</OwnWords> {report.students}{" "}
             {report.students === 1 ? "student" : "students"}
-            {report.bots > 0 && ` and ${report.bots} bots`}, {dayOf(report.beganAt)}.
+            {report.bots > 0 && ` and ${counted(report.bots, "bot")}`}, {dayOf(report.beganAt)}.
           </p>
           <div className="order-last mt-3 sheet:order-none sheet:mt-0">{actions}</div>
         </header>
@@ -61,11 +61,11 @@ export function ReportSheet({
       </div>
       <RiftEdge className="-mx-6 h-29 w-[calc(100%+3rem)] sheet:-mx-[6.4rem] sheet:w-[calc(100%+12.8rem)]" />
       {acts.length === 0 && (
-        <p className="text-xl">No act has been played yet. Come back after the first one.</p>
+        <p className="text-xl">No act has finished yet. Come back after the first one.</p>
       )}
       {acts.length > 0 && (
         <>
-          <Part title="What you expected, and what happened" aside="who was right">
+          <Part title="What you predicted, and what happened" aside="who was right">
             <ActsTable acts={report.acts} cities={report.cities} />
           </Part>
           <Part title="What each system cost">
@@ -79,17 +79,17 @@ export function ReportSheet({
         </Part>
       )}
       {lost > 0 && (
-        <Part title={`Whose ${unit}s died`}>
+        <Part title={`Whose ${unit}s were lost`}>
           <Deaths acts={acts} cities={report.cities} mine={mine} />
         </Part>
       )}
       {report.written !== undefined && report.written.length > 0 && (
-        <Part title="What you wrote">
+        <Part title="Your merge functions">
           <Written written={report.written} />
         </Part>
       )}
       {claims.length > 0 && (
-        <Part title="The textbook says. You measured.">
+        <Part title="What the textbook says, and what you measured">
           <ul>
             {claims.map(({ says, measured }) => (
               <li
@@ -116,7 +116,7 @@ export function ReportSheet({
         </ol>
       </Part>
       <p className="mt-10 text-muted">
-        This page is kept until {dayOf(report.expiresAt)}. Then the lab and everything in it are erased.
+        This page is kept until {dayOf(report.expiresAt)}. Then the lab and everything in it are deleted.
       </p>
     </main>
   );
@@ -204,10 +204,10 @@ function Mine({
               {saved === 1 ? ` One of your ${unit}s was saved.` : ` ${saved} of your ${unit}s were saved.`}
               <br />
               {lost === 0 ? (
-                "None of them died."
+                "None were lost."
               ) : (
                 <>
-                  {lost} of them died{where}.
+                  {lost} {lost === 1 ? "was" : "were"} later lost{where}.
                 </>
               )}
             </>

@@ -39,7 +39,12 @@ export function ActsTable({ acts, cities }: Pick<ClassReport, "acts" | "cities">
               )}
               <span className="text-muted"> {backgroundWords(classResultOf(result, act.does))}</span>
               {result.isTooShort && <span className="text-muted"> Stopped early.</span>}
-              {isOneTotal(act) && <span className="text-muted"> With a row per vote none is lost.</span>}
+              {isOneTotal(act) && (
+                <span className="text-muted">
+                  {" "}
+                  Storing each vote in its own row would have kept them all.
+                </span>
+              )}
             </span>
             {right !== null && all > 0 && <Right right={right} all={all} />}
           </li>
@@ -100,7 +105,7 @@ function Right({ right, all }: { readonly right: number; readonly all: number })
   );
 }
 
-const columns = ["worst-off city", "writes lost", "stale reads", "conflicts"] as const;
+const columns = ["longest wait (s)", "writes lost", "stale reads", "conflicts"] as const;
 
 const secondsOf = (ms: number) => (ms < 100 ? 0 : (ms / 1000).toFixed(1));
 
@@ -224,8 +229,7 @@ export function Written({ written }: { readonly written: NonNullable<ClassReport
     <section key={act} className="border-t border-line py-4 first:border-t-0">
       <h3 className="text-xl font-strong tracking-[-0.02em]">{ask}</h3>
       <p className="text-words text-muted">
-        {tried} {tried === 1 ? "city" : "cities"} tried, {solved} found one that holds in all {accidents}{" "}
-        accidents.
+        {tried} {tried === 1 ? "city" : "cities"} tried, and {solved} passed all {accidents} tests.
       </p>
       <ul className="mt-3 grid grid-cols-1 gap-4 sheet:grid-cols-2">
         {functions.slice(0, shownMost).map(({ code, cities, wrong, isChosen }) => (
@@ -238,7 +242,7 @@ export function Written({ written }: { readonly written: NonNullable<ClassReport
             </pre>
             <p className="mt-1.5 text-words">
               <b className="font-strong">{cities === 1 ? "1 city" : `${cities} cities`}.</b>{" "}
-              {wrong === 0 ? "It holds." : `${wrong} of ${accidents} accidents go wrong.`}
+              {wrong === 0 ? "Passes every test." : `Fails ${wrong} of ${accidents} tests.`}
               {isChosen && " It ran in every city."}
             </p>
           </li>

@@ -13,7 +13,17 @@ export function hasTakeaway(act: Act): boolean {
 
 /** Each act's concept beside the class's own figures. */
 export function Takeaways({ acts }: Pick<ClassReport, "acts">) {
-  return <ol>{acts.map((act, i) => hasTakeaway(act) && <Takeaway key={act.id} act={act} nth={i + 1} />)}</ol>;
+  return (
+    <>
+      <ol>{acts.map((act, i) => hasTakeaway(act) && <Takeaway key={act.id} act={act} nth={i + 1} />)}</ol>
+      {acts.some((act) => takeawayFigures(act)?.kind === "recovery") && (
+        <p className="border-t border-line pt-3 text-muted">
+          Your recovery point objective (RPO) is how much recent data you may lose. Your recovery time
+          objective (RTO) is how long you may be down.
+        </p>
+      )}
+    </>
+  );
 }
 
 function Takeaway({ act, nth }: { readonly act: Act; readonly nth: number }) {
@@ -24,7 +34,9 @@ function Takeaway({ act, nth }: { readonly act: Act; readonly nth: number }) {
       <span className="hidden text-xl whitespace-nowrap text-muted sheet:block">{nth}</span>
       <div {...own} className="sheet:pr-6">
         <h3 className="text-xl font-strong tracking-[-0.02em]">
-          <WithTerms text={act.takeaway?.term ?? act.title} />
+          <WithTerms
+            text={act.takeaway?.term ?? (summary?.kind === "partition" ? "CAP theorem" : "RPO and RTO")}
+          />
         </h3>
         {act.takeaway !== undefined && (
           <p>

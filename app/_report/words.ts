@@ -42,14 +42,15 @@ export function happened(act: Played, nameOf: NameOf): string {
   if (result.lostWrites > 0) {
     const unknown = unknownWrites === 0 ? "" : `, ${unknownWrites} unknown`;
     const [one, ...others] = merges === null ? gone : [];
-    const withWhom = one === undefined || others.length > 0 ? "" : ` with ${nameOf(one)}`;
+    const withWhom = one === undefined || others.length > 0 ? "" : ` when ${nameOf(one)} failed`;
     return (
-      (merges && mergedWords(merges)) ?? `${counted(result.lostWrites, unit)} died${withWhom}${unknown}.`
+      (merges && mergedWords(merges)) ??
+      `${counted(result.lostWrites, unit)} ${result.lostWrites === 1 ? "was" : "were"} lost${withWhom}${unknown}.`
     );
   }
-  if (unknownWrites > 0) return `The fate of ${counted(unknownWrites, unit)} is unknown.`;
+  if (unknownWrites > 0) return `${counted(unknownWrites, unit)} may be lost.`;
   if (merges !== null && merges.crdt === merges.cast && merges.bySide.length > 1)
-    return `${merges.siblings.length > 3 ? `The counts of ${merges.siblings.length} sides` : listed(merges.siblings.map(String))} made ${merges.crdt}.`;
+    return `${merges.siblings.length > 3 ? `The counts of ${merges.siblings.length} sides` : listed(merges.siblings.map(String))} merged into ${merges.crdt} votes.`;
   return savedWords(act);
 }
 
@@ -58,8 +59,8 @@ function mergedWords({ cast, lww, bySide }: NonNullable<Played["result"]["merges
   const kept = bySide.find((side) => side.kept > 0 && side.kept === side.cast);
   const gone = bySide.find((side) => side.kept === 0 && side.cast > 0);
   if (bySide.length === 2 && kept !== undefined && gone !== undefined)
-    return `${kept.name}’s ${kept.cast} replaced ${gone.name}’s ${gone.cast}.`;
-  return lww < cast ? `Of ${cast} votes in the cut, ${lww} counted.` : null;
+    return `${kept.name}’s ${kept.cast} overwrote ${gone.name}’s ${gone.cast}.`;
+  return lww < cast ? `Of ${cast} votes cast during the partition, ${lww} counted.` : null;
 }
 
 /** Votes are gone because all of them are one number, of which the last write wins. */
@@ -77,10 +78,11 @@ function savedWords(act: Played): string {
     return resultHeadline(act, result, { unit: "write", nameOf: String, isQuorum: true })[0];
   if (result.isStillDown) return `Still down after ${downWords(downMs)}.`;
   const laterMs = foundLaterMs(result);
-  if (laterMs !== null) return `Back after ${downWords(downMs)}. Most waited ${downWords(downMs + laterMs)}.`;
+  if (laterMs !== null)
+    return `Back after ${downWords(downMs)}. Most clients waited ${downWords(downMs + laterMs)}.`;
   return phases === null && leaderChanges === 0
     ? `Down for ${downWords(downMs)}, until it was repaired.`
-    : `All survived. Down for ${downWords(downMs)}.`;
+    : `Nothing was lost. Down for ${downWords(downMs)}.`;
 }
 
 /** The answer that most of the class gave; null where nobody was asked, or nobody answered. */
@@ -92,8 +94,8 @@ export function mostExpected(counts: readonly number[] | null, answers: readonly
 /** Nobody marks these: they are to be talked about, or written below. */
 export const closing = [
   "Which of these systems would you trust with your money?",
-  "Which one would you let count votes?",
-  "How long would you wait for one write to be safe?",
+  "Which one would you use to count votes?",
+  "How long would you wait for a write to be safely replicated?",
 ] as const;
 
 const columns = [

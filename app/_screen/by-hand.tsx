@@ -30,13 +30,13 @@ const wording: Readonly<
     who: "Is your city listed?",
     ask: "Come back now.",
     done: "returned, with the same disk",
-    timeout: "The lesson goes on",
+    timeout: "The lesson continues",
   },
   heal: {
     who: "Are you offline?",
     ask: "Reconnect now.",
     done: "reconnected",
-    timeout: "The lesson goes on",
+    timeout: "The lesson continues",
   },
 };
 

@@ -5,8 +5,11 @@ import type { PodPicture } from "@/lib/protocol/lab/picture";
 import { cx } from "../_kit/cx";
 import { ClockPicture } from "../_seat/lost/clock-picture";
 import type { NameOf } from "../_site/names";
+<<<<<<< Updated upstream
 import { VersionVectors } from "./version-vectors";
 import { countWord } from "./words";
+=======
+>>>>>>> Stashed changes
 
 /** Why an act came out as it did, as one picture; null where its figures say it all. */
 export function explanationOf(
@@ -52,12 +55,12 @@ function beatenOn({ site, aheadMs, beat }: FastClock, nameOf: NameOf): Line | nu
   const [fast, slow] = [nameOf(site), nameOf(beat.site)];
   return {
     moments: [
-      { who: fast, what: "really", atMs: beat.byMs, hollow: true },
+      { who: fast, what: "real time", atMs: beat.byMs, hollow: true },
       { who: slow, what: "lost", atMs: beat.atMs },
-      { who: fast, what: "as it said", atMs: beat.byMs + aheadMs },
+      { who: fast, what: "timestamp", atMs: beat.byMs + aheadMs },
     ],
     ahead: `+${Math.round(aheadMs / 1000)} s`,
-    aloud: `${fast} wrote before ${slow}, and its clock said that it was later.`,
+    aloud: `${fast} wrote before ${slow}, but its fast clock gave the write a later timestamp.`,
   };
 }
 
@@ -66,12 +69,12 @@ function learnedOn({ site, learned }: FastClock, nameOf: NameOf): Line | null {
   const [fast, slow] = [nameOf(site), nameOf(learned.site)];
   return {
     moments: [
-      { who: slow, what: "really", atMs: learned.atMs, hollow: true },
-      { who: fast, what: "as it said", atMs: learned.seenMs },
-      { who: slow, what: "says: later", atMs: learned.seenMs },
+      { who: slow, what: "real time", atMs: learned.atMs, hollow: true },
+      { who: fast, what: "timestamp", atMs: learned.seenMs },
+      { who: slow, what: "just after", atMs: learned.seenMs },
     ],
-    ahead: "learned",
-    aloud: `${slow} had seen what ${fast} wrote, and gave its own write a later time.`,
+    ahead: "adjusted",
+    aloud: `${slow} had seen ${fast}’s write, so it gave its own write a later timestamp.`,
   };
 }
 
@@ -87,7 +90,7 @@ function partsOf(
   if (sides.length > 0) return sides.map(({ name, sites }) => living(name, among(sites)));
   const away = among(gone);
   if (away === 0) return null;
-  return [living("Still there", voters.length - away), { name: "Gone", count: away, canDecide: false }];
+  return [living("Running", voters.length - away), { name: "Down", count: away, canDecide: false }];
 }
 
 /** How many must agree on a write; null where that is not what decides. */
@@ -121,12 +124,14 @@ function AskedPicture({
   if (all > drawnMost) return null;
   return (
     <section className="min-w-0 flex-1">
-      <h2 className="mb-4 text-muted">{shared > 0 ? "One of them always knows" : "They may never meet"}</h2>
+      <h2 className="mb-4 text-muted">
+        {shared > 0 ? "R + W > N: the quorums always overlap" : "The quorums may not overlap"}
+      </h2>
       <div
         className="grid gap-x-5 gap-y-4 text-wall-says leading-tight"
         style={{ gridTemplateColumns: `repeat(${all}, minmax(0, 1fr))` }}
       >
-        <Span words={`${countWord(w)} ${w === 1 ? "has" : "have"} the new line`} from={0} count={w} />
+        <Span words={`Write to W = ${w}`} from={0} count={w} />
         {Array.from({ length: all }, (_, i) => {
           const [hasIt, isAsked] = [i < w, i >= all - r];
           return (
@@ -142,7 +147,7 @@ function AskedPicture({
             />
           );
         })}
-        <Span words={`${countWord(r)} ${r === 1 ? "is" : "are"} asked`} from={all - r} count={r} isBelow />
+        <Span words={`Read from R = ${r}`} from={all - r} count={r} isBelow />
       </div>
     </section>
   );
@@ -185,7 +190,7 @@ function MajorityPicture({ parts, needed }: Deciding) {
   return (
     <section className="min-w-0 flex-1">
       <h2 className="mb-4 text-muted">
-        {countWord(needed)} of {all} must agree
+        Quorum: {needed} of {all} must agree
       </h2>
       <ul className="grid grid-cols-[max-content_1fr] items-center gap-x-10 gap-y-5 text-[3.5rem] leading-none">
         {parts.map(({ name, count, canDecide }) => (

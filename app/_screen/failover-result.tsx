@@ -1,7 +1,7 @@
 import { backgroundWords, classResultOf } from "@/lib/lesson/class-result";
 import type { ActPicture, ActResult } from "@/lib/protocol/lab/lesson";
 import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
-import { type NameOf, namesOfClass } from "../_site/names";
+import { type NameOf, namesOfClass, primaryTerm } from "../_site/names";
 import { SiteIcon } from "../_site/site-mark";
 import { decidingOf, explanationOf } from "./explanation";
 import { FailoverTimes, failoversToShow } from "./failover-times";
@@ -71,7 +71,9 @@ export function FailoverResult({
       <ActFoot
         lab={lab}
         right={
-          [backgroundWords(result), leader && `${leader} leads now`].filter(Boolean).join(" ") || undefined
+          [backgroundWords(result), pod && leader && `${leader} is now the ${primaryTerm(pod)}`]
+            .filter(Boolean)
+            .join(" ") || undefined
         }
       />
     </Wall>
@@ -98,10 +100,10 @@ function spansOf(result: ActResult, unit: string, nameOf: NameOf): readonly Span
   }
   const laterMs = foundLaterMs(result);
   return [
-    { ms: phases.noticedMs, words: "noticed" },
-    { ms: phases.decidedMs, words: "decided" },
+    { ms: phases.noticedMs, words: "detection" },
+    { ms: phases.decidedMs, words: "promotion" },
     { ms: phases.savedMs, words: `first ${unit} saved` },
-    ...(laterMs === null ? [] : [{ ms: laterMs, words: "longer for most" }]),
+    ...(laterMs === null ? [] : [{ ms: laterMs, words: "rerouting clients" }]),
   ];
 }
 

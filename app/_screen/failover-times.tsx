@@ -33,7 +33,7 @@ export function FailoverTimes({
         <li key={`${failover.from} ${failover.tookMs}`} className="contents">
           <span>
             {nameOf(failover.from)}{" "}
-            {failover.timedOut ? "went silent: heartbeat timeout" : "shut down: no timeout needed"}
+            {failover.timedOut ? "went silent: failure timeout" : "shut down: no timeout needed"}
           </span>
           <span className="flex items-center gap-5">
             <i

@@ -10,7 +10,7 @@ import { CitiesAloud } from "../_map/marks";
 import { leadersOf, mapOf } from "../_map/of-lab";
 import { WorldMap } from "../_map/world-map";
 import { decidersWords } from "../_site/majority";
-import { namesOf } from "../_site/names";
+import { namesOf, primaryTerm } from "../_site/names";
 import { HowToJoin } from "./joining";
 import { isGathering } from "./scene";
 import { ActFoot, Headline, Wall } from "./wall";
@@ -32,7 +32,8 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const now = useTicking(pod.nowMs, isTorn);
   const unit = unitWithTraffic(lab);
   const sides = parts.map((side) => ({ ...side, figure: sideFigure(side, unit, pod) }));
-  const apart = isTorn && pod.cutSinceMs !== null ? `, apart for ${clockTime(now - pod.cutSinceMs)}` : "";
+  const apart =
+    isTorn && pod.cutSinceMs !== null ? `, partitioned for ${clockTime(now - pod.cutSinceMs)}` : "";
   const isOpen = useLandscape() && isGathering(lab);
   const news = lostWords(lab, pod) ?? (isTorn || isOpen ? "" : undefined);
   return (
@@ -75,16 +76,19 @@ export function calmHeadline(pod: PodPicture, cities: LabPicture["cities"] = [])
   if (leader === null && unreachable.length > 0) return `${unreachableWords(unreachable)}.`;
   if (leader !== null) {
     if (pod.view.cluster.mode === "single") return `Everything is in ${leader}.`;
-    if (isUnheard(pod)) return `${leader} leads. Its line is cut.`;
-    if (hasSlowCopies(pod)) return `${leader} leads. Copies are slow.`;
+    if (isUnheard(pod)) return `The coordinator cannot hear ${leader}.`;
+    if (hasSlowCopies(pod)) return `${leader}’s replicas are slow.`;
     const voters = votersOf(pod.view);
-    const few = voters.length < pod.view.members.length ? ` ${countWord(voters.length)} decide.` : "";
-    return `${leader} leads.${few}`;
+    const few =
+      voters.length < pod.view.members.length
+        ? ` ${countWord(voters.length)} ${voters.length === 1 ? "voter" : "voters"}.`
+        : "";
+    return `${leader} is the ${primaryTerm(pod)}.${few}`;
   }
   const writers = leadersOf(pod);
-  if (writers.length === 0) return "Nobody leads.";
+  if (writers.length === 0) return `There is no ${primaryTerm(pod)}.`;
   const apartMs = apartOf(pod);
-  if (apartMs >= feltMs) return `The cities are ${(apartMs / 1000).toFixed(1)} s apart.`;
+  if (apartMs >= feltMs) return `Network latency is ${(apartMs / 1000).toFixed(1)} s.`;
   const gone = pod.sites.filter((site) => writers.includes(site.id) && !isHere(site));
   if (gone.length > 0) return goneWords(gone, writers.length);
   const hasCustomers = cities.some((city) => city.part === "customer" && city.isHere);
@@ -93,9 +97,9 @@ export function calmHeadline(pod: PodPicture, cities: LabPicture["cities"] = [])
 
 /** Where all write, a city that dies changes nothing else that the wall could tell of. */
 function goneWords([first, ...more]: readonly SitePicture[], writers: number): string {
-  if (1 + more.length === writers) return "Every city is gone.";
+  if (1 + more.length === writers) return "Every city is down.";
   const who = more.length === 0 ? `${first?.city} is` : `${countWord(1 + more.length)} cities are`;
-  return `${who} gone. The others go on.`;
+  return `${who} down. The rest carry on.`;
 }
 
 /** A distance that a hand feels: it is what the act is about then. */

@@ -34,14 +34,16 @@ export function Lobby({ lab }: { readonly lab: LabPicture }) {
       </main>
       <Foot
         left={<OwnWords>{lab.title === "" ? "Faultline" : lab.title}</OwnWords>}
-        right={hasBots ? "Your phone becomes a city. Slanted names are bots." : "Your phone becomes a city"}
+        right={
+          hasBots ? "Your phone becomes a city. Names in italics are bots." : "Your phone becomes a city"
+        }
       />
     </Wall>
   );
 }
 
 function headline(count: number): string {
-  if (count === 0) return "Who is here first?";
+  if (count === 0) return "Scan to join";
   return count === 1 ? "1 city is here" : `${count} cities are here`;
 }
 

@@ -7,7 +7,7 @@ import { textWidth } from "../_map/names";
 import { SiteIcon } from "../_site/site-mark";
 import { ShrinkToFit } from "./shrink-to-fit";
 import { ActFoot, fitted, InTurn, inTurn, Wall } from "./wall";
-import { listed } from "./words";
+import { counted, listed } from "./words";
 
 type Merges = NonNullable<ActResult["merges"]>;
 const tones = ["bg-ice-cliff", "bg-sand-vote", "bg-heath-cliff"] as const;
@@ -25,7 +25,7 @@ export function MergeResult({ lab, act }: { readonly lab: LabPicture; readonly a
   const isCompared = act.result.lostWrites === 0 && lww < cast;
   const kept = [
     <>
-      Last write wins {isCompared ? "keeps" : "kept"} <Kept count={lww} of={cast} />.
+      Last-write-wins {isCompared ? "keeps" : "kept"} <Kept count={lww} of={cast} />.
     </>,
     <>
       The CRDT kept <Kept count={crdt} of={cast} />.
@@ -41,7 +41,7 @@ export function MergeResult({ lab, act }: { readonly lab: LabPicture; readonly a
             <InTurn lines={lines} />
           </h1>
           <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={inTurn(3)}>
-            <Rule name="Last write wins" words={lwwWords(merges)}>
+            <Rule name="Last-write-wins" words={lwwWords(merges)}>
               {rows.map((side, i) => (
                 <Votes key={side.name} {...side} widest={widest} tone={toneOf(i)} />
               ))}
@@ -68,7 +68,7 @@ export function MergeResult({ lab, act }: { readonly lab: LabPicture; readonly a
       </main>
       <ActFoot
         lab={lab}
-        right={lab.pods[0]?.sides.length || act.result?.missing ? undefined : "The network is whole again"}
+        right={lab.pods[0]?.sides.length || act.result?.missing ? undefined : "The partition has healed"}
       />
     </Wall>
   );
@@ -88,7 +88,7 @@ function crdtWords({ cast, crdt, siblings }: Merges): string {
   if (crdt < cast) return `${cast - crdt} never reached another site.`;
   return siblings.length > maxRows
     ? `${siblings.length} sides add up to ${crdt}.`
-    : `${listed(siblings.map(String))} make ${crdt}.`;
+    : `${listed(siblings.map(String))} add up to ${crdt}.`;
 }
 
 function Kept({ count, of }: { readonly count: number; readonly of: number }) {
@@ -101,8 +101,10 @@ function lwwWords({ cast, lww, bySide }: Merges): string {
     bySide.find(({ kept, cast: own }) => kept === own),
   ];
   if (bySide.length === 2 && loser !== undefined && winner !== undefined && loser !== winner)
-    return `One number for all: ${winner.name}’s ${winner.cast} replaced ${loser.name}’s ${loser.cast}.`;
-  return cast === lww ? "Nothing was replaced." : `${cast - lww} were replaced.`;
+    return `One shared total: ${winner.name}’s ${winner.cast} overwrote ${loser.name}’s ${loser.cast}.`;
+  return cast === lww
+    ? "Nothing was overwritten."
+    : `${counted(cast - lww, "vote was", "votes were")} overwritten.`;
 }
 
 function Rule({
@@ -206,7 +208,7 @@ function Losers({
 type Merged = NonNullable<ActResult["merged"]>;
 const rules = [
   { of: "own", name: "Your merge", keeps: "kept", loses: "lost" },
-  { of: "lww", name: "Last write wins", keeps: "keeps", loses: "loses" },
+  { of: "lww", name: "Last-write-wins", keeps: "keeps", loses: "loses" },
   { of: "crdt", name: "The CRDT", keeps: "keeps", loses: "loses" },
 ] as const;
 type RuleWords = (typeof rules)[number];
@@ -250,7 +252,7 @@ export function OwnMerge({
       </main>
       <ActFoot
         lab={lab}
-        right={lab.pods[0]?.sides.length || act.result?.missing ? undefined : "The network is whole again"}
+        right={lab.pods[0]?.sides.length || act.result?.missing ? undefined : "The partition has healed"}
       />
     </Wall>
   );
@@ -268,7 +270,7 @@ function ownMergeWords(merged: Merged, { of, name, keeps, loses }: RuleWords): s
 /** What is there although one half had taken it out. */
 function backWords({ takenOut = [], ...merged }: Merged, of: RuleWords["of"]): string | null {
   const back = thingsIn(merged[of]).filter((thing) => takenOut.includes(thing));
-  return back.length === 0 ? null : `Had been taken out: ${listed(back)}.`;
+  return back.length === 0 ? null : `Removed, but still there: ${listed(back)}.`;
 }
 
 /** The same things in the same places under every rule, so that what one of them lacks is seen at once. */
@@ -281,7 +283,7 @@ function Things({
   readonly kept: readonly string[];
   readonly lost: readonly string[];
 }) {
-  if (all.length === 0) return <p className="text-wall-city text-muted">Nothing is in it.</p>;
+  if (all.length === 0) return <p className="text-wall-city text-muted">Empty</p>;
   return (
     <ul className="flex flex-wrap gap-3">
       {all.slice(0, shownMost).map((thing) => (
@@ -295,7 +297,7 @@ function Things({
           )}
         >
           {!kept.includes(thing) && (
-            <span className="sr-only">{lost.includes(thing) ? "lost: " : "not there: "}</span>
+            <span className="sr-only">{lost.includes(thing) ? "lost: " : "removed: "}</span>
           )}
           {thing}
         </li>

@@ -56,7 +56,7 @@ export function Merging({
           <div className="mt-auto flex items-center justify-between gap-16 portrait:flex-col portrait:items-start">
             <p className="shrink-0 text-wall-says">
               <strong className="text-wall-answer font-strong">{solved}</strong> of {here}{" "}
-              {here === 1 ? "city has it" : "cities have it"}
+              {here === 1 ? "city has solved it" : "cities have solved it"}
             </p>
             <span
               aria-hidden="true"

@@ -8,12 +8,13 @@ import { mapOf } from "../_map/of-lab";
 import type { MapCity, MapLink } from "../_map/parts";
 import { WorldMap } from "../_map/world-map";
 import { noMajorityWords } from "../_site/majority";
+import { primaryTerm } from "../_site/names";
 import { ActFoot, Headline, Wall } from "./wall";
 
 /** Who takes over, where that is not decided by itself. */
 const choosing: Partial<Readonly<Record<Cluster["failover"], string>>> = {
-  manual: "Somebody has to choose a new leader.",
-  none: "Nobody takes over.",
+  manual: "Waiting for a manual failover.",
+  none: "Failover is turned off.",
 };
 
 type OutageProps = {
@@ -59,17 +60,18 @@ export function Outage(props: OutageProps) {
   );
   const isUnreachable = pod.sites.some((site) => site.id === before && site.isUnreachable);
   const noticedMs = useNoticed(isGone, props);
-  const noticed = noticedMs === null ? "" : `Noticed after ${(noticedMs / 1000).toFixed(1)} s. `;
+  const noticed = noticedMs === null ? "" : `Detected after ${(noticedMs / 1000).toFixed(1)} s. `;
+  const term = primaryTerm(pod);
   const noMajority = noMajorityWords(pod);
   // In two halves nobody is silent: each hears its own.
   const isHalved = noMajority !== null && pod.sides.length > 0;
   const shown = cities.map(({ label: _, ...city }): MapCity => {
-    if (city.id === next?.id) return { ...city, label: `${city.name} leads`, isNews: true };
+    if (city.id === next?.id) return { ...city, label: `${city.name} (${term})`, isNews: true };
     if (city.id !== leader?.id || next !== undefined || isHalved) return city;
     return {
       ...city,
       state: "dead",
-      label: `${city.name} ${isUnreachable ? "is unreachable" : isGone ? "is gone" : "is silent"}`,
+      label: `${city.name} ${isUnreachable ? "is unreachable" : isGone ? "is down" : "is silent"}`,
       isNews: true,
     };
   });
@@ -78,12 +80,14 @@ export function Outage(props: OutageProps) {
       ? []
       : { from: id, to: leader.id, look: "waits" },
   );
-  const deciding = choosing[pod.view.cluster.failover] ?? "Choosing a new leader.";
-  const waiting = isGone ? `${noticed}${deciding}` : "The others are not sure yet.";
+  const deciding =
+    choosing[pod.view.cluster.failover] ??
+    (term === "leader" ? "Electing a new leader." : "Promoting a replica.");
+  const waiting = isGone ? `${noticed}${deciding}` : "No failure detected yet.";
   const news =
     next === undefined
       ? (noMajority ?? waiting)
-      : `${next.name} ${next.id === before ? "is back" : "takes over"}.`;
+      : `${next.name} ${next.id === before ? "is back" : `is the new ${term}`}.`;
   return (
     <Wall>
       <main className="flex min-h-0 flex-1 flex-col">
@@ -148,7 +152,7 @@ export function Customers(props: OutageProps) {
           foot={
             <ActFoot
               lab={lab}
-              right={`${customers === 1 ? "1 customer" : `${customers} customers`}, no copy`}
+              right={`${customers === 1 ? "1 client" : `${customers} clients`}, no replica`}
             />
           }
         />

@@ -20,7 +20,7 @@ export function Pods({ lab, pods }: { readonly lab: LabPicture; readonly pods: r
   return (
     <Wall isLong>
       <main className="flex min-h-0 flex-1 gap-18 px-24 py-12 portrait:px-10">
-        <h1 className="sr-only">{pods.length} systems side by side</h1>
+        <h1 className="sr-only">{pods.length} clusters side by side</h1>
         {isOpen && <HowToJoin className="self-center text-[0.74rem]" />}
         <div
           style={{ "--columns": Math.ceil(Math.sqrt(pods.length)) } as CSSProperties}

@@ -2,6 +2,7 @@ import type { LessonPicture } from "@/lib/protocol/lab/lesson";
 import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
 import { isTall, useOwnWords } from "../_kit/own-words";
 import { leadersOf } from "../_map/of-lab";
+import { primaryTerm } from "../_site/names";
 import { SiteIcon } from "../_site/site-mark";
 import { answerLetters } from "./predictions";
 import { ShrinkToFit } from "./shrink-to-fit";
@@ -31,7 +32,9 @@ export function Question({
         <ShrinkToFit className="flex flex-col">
           <p className="flex items-center gap-5 text-[3.25rem] leading-none">
             {leader !== undefined && <SiteIcon state="primary" className="size-21 shrink-0" />}
-            {leader === undefined ? `${lab.lesson?.acts[act.index]?.system}.` : `${leader.city} leads.`}{" "}
+            {pod === null || leader === undefined
+              ? `${lab.lesson?.acts[act.index]?.system}.`
+              : `${leader.city} is the ${primaryTerm(pod)}.`}{" "}
             {question?.soon}
           </p>
           <h1 {...own} className={`mt-5 -ml-2 font-strong text-balance ${sizeOf(question?.ask ?? "")}`}>

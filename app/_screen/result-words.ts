@@ -42,7 +42,7 @@ export function resultHeadline(
         kept,
       ];
     case "failovers":
-      return [leaderChanges === 0 ? "The leader stayed." : cost, kept];
+      return [leaderChanges === 0 ? "There was no failover." : cost, kept];
     case "sidesThatSaved":
       return [whoSaved ?? cost, kept];
     case "staleShare":
@@ -72,18 +72,20 @@ export function failoverTime({ tookMs }: TimedFailover): string {
 
 function sidesWords(sides: NonNullable<ActResult["sides"]>): string {
   const saving = sides.filter(({ canSave }) => canSave).map(({ name }) => name);
-  if (saving.length === sides.length) return `${sides.length === 2 ? "Both" : "All"} sides could save.`;
-  return saving.length === 0 ? "Neither side could save." : `Only ${listed(saving)} could save.`;
+  if (saving.length === sides.length) return `${sides.length === 2 ? "Both" : "All"} sides could write.`;
+  return saving.length === 0 ? "Neither side could write." : `Only ${listed(saving)} could write.`;
 }
 
 function oldWords({ staleReads, reads = 0 }: ActResult): string {
-  return staleReads === 0 ? "No answer was old." : `${staleReads} of ${reads} answers were old.`;
+  return staleReads === 0
+    ? "No stale reads."
+    : `${staleReads} of ${reads} reads ${staleReads === 1 ? "was" : "were"} stale.`;
 }
 
 function saveWords({ writeP50Ms }: ActResult): string {
-  if (writeP50Ms === null) return "Nothing was saved.";
+  if (writeP50Ms === null) return "No write succeeded.";
   const ms = Math.max(1, Math.round(writeP50Ms));
-  return `A save took ${ms < 950 ? `${ms} ms` : secondsWords(ms)}.`;
+  return `A write took ${ms < 950 ? `${ms} ms` : secondsWords(ms)}.`;
 }
 
 /** How many were saved at once; where nobody counted, how long it took. */
@@ -96,18 +98,18 @@ function atOnceWords(result: ActResult, unit: string): string {
 
 function refusedWords({ refused = 0, saved }: ActResult, unit: string): string {
   return refused === 0
-    ? `No ${unit} was refused.`
-    : `${refused} of ${refused + saved} ${unit}s ${refused === 1 ? "was" : "were"} refused.`;
+    ? `No ${unit} was rejected.`
+    : `${refused} of ${refused + saved} ${unit}s ${refused === 1 ? "was" : "were"} rejected.`;
 }
 
 /** When somebody led again, where one city does. */
 function ledWords({ phases }: ActResult): string | null {
-  return phases === null ? null : `Somebody led after ${(ledAfterMs(phases) / 1000).toFixed(1)} s.`;
+  return phases === null ? null : `Failover took ${(ledAfterMs(phases) / 1000).toFixed(1)} s.`;
 }
 
 /** Whose writes a fast clock cost: nobody's own, or hardly any. */
 function othersWords({ fastClock, lostWrites, lostBy }: ActResult, unit: string): string | null {
   const own = lostBy.find(({ site }) => site === fastClock?.site)?.count ?? 0;
   if (lostWrites < 2) return null;
-  return `${lostWrites} saved ${unit}s are gone, ${own === 0 ? "none" : own} of them its own.`;
+  return `${lostWrites} saved ${unit}s are gone, ${own === 0 ? "none" : own} from that city.`;
 }

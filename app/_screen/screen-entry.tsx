@@ -11,7 +11,7 @@ import { chosenOrigin } from "./chosen-origin";
 
 const ScreenPage = later(
   async () => (await import("./screen-page")).ScreenPage,
-  <MessagePage title="Opening the screen">
+  <MessagePage title="Opening the projector">
     <p role="status">Loading the map.</p>
   </MessagePage>,
 );
@@ -33,7 +33,7 @@ export function ScreenEntry({ code }: { readonly code: string }) {
     return <ScreenPage client={opened.client} code={code} joinOrigin={joinOrigin(origins, opened.at)} />;
   return (
     <MessagePage title={`Lab ${code}`}>
-      <p role="status">Connecting the screen…</p>
+      <p role="status">Connecting the projector…</p>
     </MessagePage>
   );
 }

@@ -25,7 +25,7 @@ export function ScreenPage({
     case "connecting":
       return (
         <MessagePage title={`Lab ${code}`}>
-          <p role="status">Connecting the screen…</p>
+          <p role="status">Connecting the projector…</p>
         </MessagePage>
       );
     case "refused":

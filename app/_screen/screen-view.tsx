@@ -45,7 +45,7 @@ export function ScreenView({ lab, server, origin }: ScreenProps) {
           className="fixed inset-x-0 bottom-0 bg-text py-3 text-center font-strong text-wall-says text-canvas"
         >
           {server === "away"
-            ? "The lab server is away. Cities still talk to each other."
+            ? "Cannot reach the lab server. Cities can still talk to each other."
             : "Paused by the teacher"}
         </p>
       )}
@@ -102,7 +102,7 @@ function told(scene: Scene, lab: LabPicture): string {
       return requestLines(scene.step, namesOfClass(lab)).join(" ");
     case "outage":
     case "customers":
-      return scene.outage.firstOkMs === null ? "Nobody can write." : "Writes are saved again.";
+      return scene.outage.firstOkMs === null ? "Nobody can write." : "Writes have resumed.";
     case "rift":
       return riftHeadline(scene.pod.sides);
     case "calm":

@@ -30,7 +30,7 @@ export function Systems({
   const token = lab.lesson?.isOver === true ? lab.lesson.reportToken : undefined;
   const nameOf = rowNameOf(acts);
   const hasSpeed = isAboutSpeed(acts);
-  const columns = [waitName(acts), "writes lost", "stale reads", hasSpeed ? "seconds a save" : "conflicts"];
+  const columns = [waitName(acts), "writes lost", "stale reads", hasSpeed ? "write latency" : "conflicts"];
   const newest = lab.lesson?.act == null ? acts.at(-1) : played[lab.lesson.act.index];
   const first = Math.max(0, acts.findIndex(({ id }) => id === newest?.id) + 1 - maxRows);
   const shown = acts.slice(first, first + maxRows);
@@ -91,9 +91,9 @@ export function Systems({
 function Report({ url }: { readonly url: string }) {
   return (
     <p className="flex shrink-0 items-center gap-6 pt-12 pr-24 text-right text-wall-foot portrait:hidden">
-      All of it,
+      Scan for
       <br />
-      and your city
+      your report
       <QrCode text={url} quiet={1} className="size-54" />
     </p>
   );
@@ -131,7 +131,7 @@ function Row({
     hasSpeed
       ? {
           value: isSlow(result) ? saveMs : 0,
-          text: (saveMs / 1000).toFixed(saveMs < 95 ? 2 : 1),
+          text: `${(saveMs / 1000).toFixed(saveMs < 95 ? 2 : 1)} s`,
           isLoss: false,
         }
       : { value: result.conflicts, text: String(result.conflicts), isLoss: false },

@@ -1,7 +1,7 @@
 import type { ClassResult } from "@/lib/lesson/class-result";
 import { cx } from "../_kit/cx";
 import { LossMark } from "../_site/site-mark";
-import { minDowntimeMs } from "./takeaway-figures";
+import { minDowntimeMs, wasUnavailable } from "./takeaway-figures";
 import { counted } from "./words";
 
 const maxLossMarks = 8;
@@ -55,15 +55,20 @@ function Tick() {
 const sideColours = ["bg-ice", "bg-sand", "bg-heath"] as const;
 
 /** The sides of the partition. Each offline phone is a side, so there may be too many to draw. */
-export function PartitionSides({ result: { sides = [] } }: { readonly result: ClassResult }) {
+export function PartitionSides({ result }: { readonly result: ClassResult }) {
+  const { sides = [] } = result;
   if (sides.length > sideColours.length) return null;
+  // Otherwise a side without writes may only have been idle.
+  const isKnown = sides.every(({ canSave }) => canSave) || wasUnavailable(result);
   return (
-    <ul className="mb-10 flex gap-12 portrait:flex-col portrait:gap-4">
+    <ul className="flex min-w-0 flex-1 gap-6">
       {sides.map(({ name, sites, canSave }, i) => (
-        <li key={name} className={cx("min-w-0 flex-1 px-10 py-8 text-[2.5rem]", sideColours[i])}>
-          <b className="block font-strong text-[3.5rem] tracking-[-0.03em]">{name}</b>{" "}
+        <li key={name} className={cx("flex min-w-0 flex-1 flex-col p-7 text-[2.5rem]", sideColours[i])}>
+          <b className="font-strong text-wall-says tracking-[-0.03em]">{name}</b>{" "}
           {counted(sites.length, "city", "cities")}
-          {canSave && ", kept accepting writes"}
+          {isKnown && (
+            <span className="mt-auto pt-4"> {canSave ? "accepted writes" : "stopped writing"}</span>
+          )}
         </li>
       ))}
     </ul>

@@ -107,7 +107,7 @@ function objectivesSentence(result: ActResult, downMs: number): string {
 }
 
 /** A side without acknowledged writes may simply have been idle, so this also requires a client that tried in vain. */
-function wasUnavailable(result: ActResult): boolean {
+export function wasUnavailable(result: ActResult): boolean {
   const { refused = 0, worstMs = result.downMs } = result;
   return writingSides(result).length < 2 && refused > 0 && worstMs >= deniedMs;
 }

@@ -31,7 +31,10 @@ export function TakeawayScreen({
           >
             {term}
           </h1>
-          <p {...own} className="mt-4 text-[3.5rem] leading-[1.15] tracking-[-0.02em] text-pretty text-muted">
+          <p
+            {...own}
+            className="mt-4 text-[3.5rem] leading-[1.15] tracking-[-0.02em] text-balance text-muted"
+          >
             {text}
           </p>
           <div className="in-turn my-auto pt-10" style={inTurn(1)}>
@@ -44,6 +47,13 @@ export function TakeawayScreen({
   );
 }
 
+const figureLayouts = {
+  // Lines the figures up with the timeline above them.
+  recovery: "flex-1 grid-cols-[44fr_50fr] landscape:pl-[6%]",
+  partition: "shrink-0",
+  other: "flex-1 grid-cols-2 gap-x-12",
+} as const;
+
 function Measurements({ act }: { readonly act: ActPicture }) {
   const summary = takeawayFigures(act);
   if (act.result === null || summary === null) return null;
@@ -52,16 +62,13 @@ function Measurements({ act }: { readonly act: ActPicture }) {
   return (
     <>
       {kind === "recovery" && <RecoveryTimeline result={result} />}
-      {kind === "partition" && <PartitionSides result={result} />}
-      <div
-        className={cx(
-          "grid gap-y-8 portrait:grid-cols-1",
-          kind === "recovery" ? "grid-cols-[44fr_50fr] landscape:pl-[6%]" : "grid-cols-2 gap-x-12",
-        )}
-      >
-        {figures.map((figure) => (
-          <BigFigure key={figure.caption} figure={figure} hasRule={kind === "other"} />
-        ))}
+      <div className="flex gap-x-16 gap-y-8 portrait:flex-col">
+        {kind === "partition" && <PartitionSides result={result} />}
+        <div className={cx("grid gap-y-6 portrait:grid-cols-1", figureLayouts[kind])}>
+          {figures.map((figure) => (
+            <BigFigure key={figure.caption} figure={figure} hasRule={kind === "other"} />
+          ))}
+        </div>
       </div>
       <p className="mt-10 text-[2.5rem] text-pretty">
         {conclusion} <span className="text-muted">{caveat}</span>

@@ -75,7 +75,7 @@ export function ActFoot({
   right,
 }: {
   readonly lab: LabPicture;
-  /** What follows the act's name: ", apart for 0:38". */
+  /** What follows the act's name: ", partitioned for 0:38". */
   readonly more?: string;
   readonly right?: ReactNode;
 }) {

@@ -39,7 +39,7 @@ export function secondsWords(ms: number): string {
   return tenths === 10 ? "1 second" : `${(tenths / 10).toFixed(1)} seconds`;
 }
 
-/** The headline of a rift: who says yes, as it is. */
+/** The headline of a partition: which sides accept writes. */
 export function riftHeadline(sides: readonly SeatSide[]): string {
   const writing = sides.filter(({ canWrite }) => canWrite);
   const silent = sides.filter(({ canWrite }) => !canWrite);
@@ -49,17 +49,19 @@ export function riftHeadline(sides: readonly SeatSide[]): string {
   if (writing.length === 0) return "Nobody can write.";
   if (served.length > 0) {
     const leading = writing.filter((side) => !isServedAcross(side));
+    const names = (some: readonly SeatSide[]) => listed(some.map(({ name }) => name));
     const isAlone = leading.every(({ cities }) => cities.length === 1);
-    const others = `${listed(served.map(({ name }) => name))} ${served.length === 1 ? "copies" : "copy"} nothing.`;
-    return `${listed(leading.map(({ name }) => name))} says yes. ${isAlone ? "Nobody copies." : others}`;
+    return isAlone
+      ? `${names(leading)} takes writes. Nothing replicates.`
+      : `${names(leading)} takes writes. None reach ${names(served)}.`;
   }
   if (silent.length > 0) {
     const [one, other] = [writing.map(({ name }) => name), silent.map(({ name }) => name)];
     return `${listed(one)} can write. ${listed(other)} cannot.`;
   }
   if (writing.every(({ leaders }) => leaders.length === 1))
-    return `${countWord(sides.length)} leaders. ${all} say yes.`;
-  return `${sides.length === 2 ? "Two halves" : `${countWord(sides.length)} parts`}. ${all} say yes.`;
+    return `${countWord(sides.length)} primaries. ${all} accept writes.`;
+  return `${countWord(sides.length)} sides. ${all} accept writes.`;
 }
 
 export function listed(words: readonly string[]): string {
@@ -73,9 +75,9 @@ export function failoverHeadline(result: ActResult, unit: string): readonly [str
   if (lostWrites === 0 && unknownWrites === 0)
     return [
       down,
-      result.missing === undefined ? `Every saved ${unit} is there.` : `No ${unit} is lost so far.`,
+      result.missing === undefined ? `Every saved ${unit} survived.` : `No ${unit} is lost so far.`,
     ];
-  if (lostWrites === 0) return [down, `The fate of ${counted(unknownWrites, `saved ${unit}`)} is unknown.`];
+  if (lostWrites === 0) return [down, `${counted(unknownWrites, `saved ${unit}`)} may be lost.`];
   const more = unknownWrites === 0 ? "" : `, ${unknownWrites} unknown`;
   return [down, `${counted(lostWrites, `saved ${unit}`)} ${lostWrites === 1 ? "is" : "are"} gone${more}.`];
 }
@@ -115,14 +117,14 @@ const noticedMs = 1000;
 function downWords(result: ActResult): string {
   const { downMs, worstMs = downMs, leaderChanges = 0 } = result;
   if (result.isStillDown && result.missing !== undefined) return `Still down after ${secondsWords(downMs)}.`;
-  if (leaderChanges > 1) return `${countWord(leaderChanges)} new leaders.`;
+  if (leaderChanges > 1) return `${countWord(leaderChanges)} failovers.`;
   // Some cities were served all the time, and the people of another one were not.
   if (downMs < 100)
-    return worstMs < noticedMs ? "Nobody had to wait." : `Somebody waited ${secondsWords(worstMs)}.`;
+    return worstMs < noticedMs ? "Nobody had to wait." : `One city waited ${secondsWords(worstMs)}.`;
   const laterMs = foundLaterMs(result);
   return laterMs === null
     ? `Down for ${secondsWords(downMs)}.`
-    : `Customers waited ${secondsWords(downMs + laterMs).replace("seconds", "s")}.`;
+    : `Clients waited ${secondsWords(downMs + laterMs).replace("seconds", "s")}.`;
 }
 
 /** A save that a hand notices. */
@@ -148,7 +150,7 @@ const isFree = (result: ActResult) => {
 export function systemsHeadline(acts: readonly ActPicture[]): string {
   const results = acts.flatMap(({ result }) => result ?? []);
   const free = results.filter(isFree).length;
-  if (results.length === 0) return "Nothing is measured yet.";
+  if (results.length === 0) return "No results yet.";
   if (free === 0) return results.length === 1 ? "This is what it cost." : "Nothing is free.";
   if (free === results.length) return "Nothing went wrong.";
   return free === 1 ? "One of them cost nothing." : `${countWord(free)} of them cost nothing.`;

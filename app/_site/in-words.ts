@@ -32,7 +32,7 @@ export const linkWords: Record<LinkStatus, string> = {
   up: "up",
   connecting: "connecting",
   cut: "cut",
-  pulled: "cable pulled",
+  pulled: "unplugged",
 };
 
 /** The path a link takes, as its badge says it. */

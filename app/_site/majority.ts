@@ -15,7 +15,7 @@ function decidersAmong(cities: readonly string[], { view, sites }: SeatPod): Dec
 /** That one number says which side goes on. */
 export function decidersWords({ cities }: SeatSide, pod: SeatPod): string | null {
   const deciders = decidersAmong(cities, pod);
-  return deciders && `${deciders.near} of the ${deciders.all} that decide`;
+  return deciders && `${deciders.near} of the ${deciders.all} voters`;
 }
 
 /** Why nobody can be chosen to lead: those who decide are nowhere more than half. Null where somebody can. */
@@ -28,6 +28,6 @@ export function noMajorityWords(pod: SeatPod): string | null {
   if (largest === null || 2 * largest.near > largest.all) return null;
   const { near, all } = largest;
   return sides.length > 0
-    ? `Neither side has more than ${near} of the ${all} that decide.`
-    : `${near} of the ${all} that decide are left: no majority.`;
+    ? `No quorum: no side has more than ${near} of the ${all} voters.`
+    : `No quorum: ${near} of the ${all} voters ${near === 1 ? "is" : "are"} left.`;
 }

@@ -8,7 +8,7 @@ export type NameOf = (node: string) => string;
 
 const outsiders: Readonly<Record<string, string>> = {
   coordinator: "the coordinator",
-  edge: "the world's clients",
+  edge: "external clients",
 };
 
 /** Names of a pod's nodes; an unknown id is shown as it is. */
@@ -26,6 +26,11 @@ export function namesOfClass(lab: SeatPicture | null): NameOf {
     if (known !== undefined) return known;
     return inPods.map((nameOf) => nameOf(node)).find((name) => name !== node) ?? node;
   };
+}
+
+/** What the site that takes the writes is called. */
+export function primaryTerm({ view }: Pick<SeatPod, "view">): "leader" | "primary" {
+  return view.cluster.mode === "consensus" ? "leader" : "primary";
 }
 
 /** "Mumbai, Pune and Delhi". */

@@ -59,7 +59,7 @@ export function siteStateIn(
 
 /** A site in words: "Mumbai, primary, epoch 3", with its status added when something is the matter. */
 export function siteSentence(site: SitePicture, view: View): string {
-  const vote = isLearner(site.id, view) ? ", has no vote" : "";
+  const vote = isLearner(site.id, view) ? ", non-voting" : "";
   return `${site.city}, ${siteWords(site)}${vote}`;
 }
 
@@ -85,13 +85,13 @@ export const stateColours: Record<SiteState, { fill: string; stroke: string; ink
 
 /** What each shape means, for legends. */
 export const stateWords: Record<SiteState, string> = {
-  primary: "leads: takes the writes",
-  replica: "holds a copy",
-  learner: "copies, but does not decide",
-  customer: "a customer: holds nothing",
+  primary: "primary or leader: accepts writes",
+  replica: "replica: holds a copy of the data",
+  learner: "learner: a non-voting replica",
+  customer: "client: stores no data",
   syncing: "catching up",
-  suspect: "not heard from",
+  suspect: "suspected: heartbeats are missing",
   diverged: "lost writes",
   dead: "down or unreachable",
-  empty: "free",
+  empty: "free seat",
 };

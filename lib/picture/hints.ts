@@ -46,7 +46,7 @@ function awaitedSeed({ view, sites }: Copying) {
   return isStuck ? sites.find(({ id }) => id === view.seed) : undefined;
 }
 
-const waitsFor = (city: string) => `Everybody waits for a copy from ${city}`;
+const waitsFor = (city: string) => `Every site is waiting to copy the data from ${city}`;
 
 /** For whoever looks on: whom a pod waits for in vain; null where it does not. */
 export function whomAllWaitFor(pod: Copying): string | null {
@@ -58,8 +58,8 @@ export function whomAllWaitFor(pod: Copying): string | null {
 export function whyAllWait(pod: Copying): string | null {
   const seed = awaitedSeed(pod);
   if (seed === undefined) return null;
-  const help = isHere(seed) ? "has lost its data. Bring back whoever is missing" : "is gone. Bring it back";
-  return `${waitsFor(seed.city)}, which ${help}, or empty every city.`;
+  const help = isHere(seed) ? "has lost its data. Restart the missing sites" : "is down. Restart it";
+  return `${waitsFor(seed.city)}, which ${help}, or reset the data.`;
 }
 
 function aroundHint(
@@ -91,10 +91,11 @@ function oneWriterHints(
   const deaf = live.filter((site) => isSevered(faults, primary, site));
   const unheard = live.filter((site) => isSevered(faults, site, primary));
   return [
-    deaf.length === 1 && `${named(deaf)} no longer hears ${leader}, which leads: its copy grows old.`,
-    deaf.length > 1 && `${named(deaf)} no longer hear ${leader}, which leads: their copies grow old.`,
-    unheard.length > 0 &&
-      `${leader} leads, and no longer hears ${named(unheard)}: no writes, and no word of what is copied.`,
+    deaf.length === 1 &&
+      `${named(deaf)} no longer receives updates from ${leader}, so its data is going stale.`,
+    deaf.length > 1 &&
+      `${named(deaf)} no longer receive updates from ${leader}, so their data is going stale.`,
+    unheard.length > 0 && `${leader} no longer receives writes or acknowledgements from ${named(unheard)}.`,
   ].filter((hint) => hint !== false);
 }
 

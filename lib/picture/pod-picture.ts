@@ -194,7 +194,7 @@ function sitePicture(
 }
 
 function cannotWrite(status: Status, report: SeatReport | null): string | null {
-  if (status === "empty") return "Nobody holds this site.";
+  if (status === "empty") return "Nobody has joined as this site.";
   return report === null ? "Its tab is closed or cannot reach the server." : report.cannotWrite;
 }
 
@@ -245,7 +245,7 @@ function judgedSides(sides: readonly SideSaved[], sources: SideSources): SidePic
   if (reached === null) return judged;
   // A city without a site can use a leader on either side, if the edge reaches it; one with a site is behind the cut.
   const canWrite = judged.some((side) => side.canWrite && side.leaders.some((site) => reached.has(site)));
-  const why = canWrite ? null : "No customer reaches its leader";
+  const why = canWrite ? null : "Clients cannot reach a site that accepts writes";
   const hasCustomers = ({ cities }: SidePicture) => cities.some((city) => sources.customers.has(city));
   return judged.map((side) => (hasCustomers(side) ? { ...side, canWrite, why: side.why ?? why } : side));
 }
@@ -266,16 +266,16 @@ function whyNot(side: SideSaved, leaders: readonly SiteId[], sources: SideSource
   const { view, refusals, slowedMs, nowMs } = sources;
   const { members, cluster } = view;
   const present = sites.filter((site) => refusals.has(site));
-  if (present.length === 0) return "Nobody is left here";
+  if (present.length === 0) return "No site is running";
   if (cluster.mode === "consensus" || isCertified(cluster)) {
     const voters = votersOf(view);
     const near = present.filter((site) => voters.includes(site));
-    if (2 * near.length <= voters.length) return `${near.length} of the ${voters.length} that decide`;
+    if (2 * near.length <= voters.length) return `${near.length} of the ${voters.length} voters`;
   }
   const { n, w, sloppy } = cluster.quorum;
   if (cluster.mode === "quorum" && !sloppy && n >= members.length && present.length < w)
-    return `${present.length} of the ${w} that must confirm`;
-  if (leaders.length === 0) return "Nobody leads here";
+    return `${present.length} of the ${w} replicas needed`;
+  if (leaders.length === 0) return `No ${cluster.mode === "consensus" ? "leader" : "primary"} is reachable`;
   // Every write waits for its replicas for a moment, and the site then names them as a reason. Right after a saved
   // write that is no refusal.
   if (lastMs !== null && nowMs - lastMs < justNowMs + 2 * slowedMs) return null;

@@ -59,7 +59,7 @@ test("a single server that stays closed is not said to be back until it is", asy
   await command(server, lab, { do: "next" });
   await expect(headline(projector)).toContainText("Still down after");
   await expect(projector.getByRole("heading", { name: "Provisional" })).toBeVisible();
-  await expect(projector.getByText(/was back|leads now/)).toBeHidden();
+  await expect(projector.getByText(/was back|is now the primary/)).toBeHidden();
 
   await openSeat(context, lab.seatUrl);
   await expect(projector.getByText("until Mumbai was back")).toBeVisible();

@@ -74,7 +74,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
     primary.goOnline();
     await expect(projector.getByLabel("Failover times").getByRole("listitem")).toHaveText([
       /shut down/,
-      /heartbeat timeout\d\.\d s/,
+      /failure timeout\d\.\d s/,
     ]);
   });
 
@@ -108,7 +108,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
       real.goOnline();
       await helped.page().getByRole("button", { name: "Reconnect me" }).click();
       await expect(headline(projector)).toContainText("16 votes were cast.");
-      await expect(headline(projector)).toContainText(/Last write wins (kept|keeps) 5\./);
+      await expect(headline(projector)).toContainText(/Last-write-wins (kept|keeps) 5\./);
       await expect(headline(projector)).toContainText("The CRDT kept 16.");
       await expect(real.page().getByText("last write wins keeps 5 and a CRDT keeps 16")).toBeVisible();
       if (rule === "crdt")

@@ -68,7 +68,7 @@ test("where a proxy swallows WebSockets everybody gets in, and changes over unse
   const heal = teacher.getByRole("button", { name: "Heal everything" });
   await expect(heal).toBeVisible();
   const wall = await open(`/screen/${lab.code}`);
-  await expect(wall.getByRole("heading", { name: "Who is here first?" })).toBeVisible();
+  await expect(wall.getByRole("heading", { name: "Scan to join" })).toBeVisible();
   const seats: Page[] = [];
   for (const count of ["1 city is here", "2 cities are here"]) {
     const seat = await open(`/lab/${lab.code}`);

@@ -13,12 +13,12 @@ async function student(browser: Browser, address: string, isPhone: boolean): Pro
 
 /** What the last act shows on the wall, read from the last row. */
 const acts = [
-  { title: "One server", shows: /^Down for 1\d\.\d seconds\.\s*Every saved vote is there\.$/ },
+  { title: "One server", shows: /^Down for 1\d\.\d seconds\.\s*Every saved vote survived\.$/ },
   { title: "The leader dies", shows: /^Down for .*\d+ saved votes are gone\.$/ },
-  { title: "Copy first", shows: /saved within a second\.\s*Every saved vote is there\.$/ },
-  { title: "The room splits", shows: /votes were cast\.\s*Last write wins kept/ },
+  { title: "Copy first", shows: /saved within a second\.\s*Every saved vote survived\.$/ },
+  { title: "The room splits", shows: /votes were cast\.\s*Last-write-wins kept/ },
   { title: "The same, with a CRDT", shows: /(\d+) votes were cast\..*The CRDT kept \1\./ },
-  { title: "Your own system", shows: /^Only (\w+) could save\.\s*Every saved vote is there\.$/ },
+  { title: "Your own system", shows: /^Only (\w+) could write\.\s*Every saved vote survived\.$/ },
 ];
 
 test("fifty minutes' lesson with five laptops, a phone and bots: from the lobby to the report, by the space bar", {

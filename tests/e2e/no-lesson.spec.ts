@@ -15,7 +15,7 @@ test("without a lesson the wall shows the way in until something breaks, and the
   const door = wall.getByRole("img", { name: /^QR code/ });
   const tabs = await openClass(context, server, lab, 3);
   await meshed(tabs);
-  await expect(wall.getByRole("heading", { name: "Mumbai leads." })).toBeVisible();
+  await expect(wall.getByRole("heading", { name: "Mumbai is the primary." })).toBeVisible();
   await expect(door).toBeVisible();
   const lines = await wall
     .getByText(lab.code, { exact: true })

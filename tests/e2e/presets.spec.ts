@@ -277,10 +277,10 @@ test("a change of system outlives the disk of the only city that has its data ye
   for (const tab of others) await until(tab, "waits for its copy", ({ role }) => role === "rebuilding");
   await command(server, scene.lab, { do: "crash", site: seed.site, disk: "lost" });
   await command(server, scene.lab, { do: "heal" });
-  await expect(scene.console.locator("body")).toContainText("which is gone. Bring it back");
+  await expect(scene.console.locator("body")).toContainText("which is down. Restart it");
   const wall = await context.newPage();
   await wall.goto(`${server.origin}/screen/${scene.lab.code}`);
-  await expect(wall.locator("body")).toContainText("Everybody waits for a copy from");
+  await expect(wall.locator("body")).toContainText("Every site is waiting to copy the data from");
   await command(server, scene.lab, { do: "restart", site: seed.site });
   await putUntilOk(seed, "after", 1);
   for (const tab of scene.tabs) await until(tab, "has both", ({ keys }) => "kept" in keys && "after" in keys);

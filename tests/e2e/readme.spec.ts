@@ -81,11 +81,11 @@ test("the README's first lesson goes as the README says", { tag: "@long" }, asyn
   await voteUntil(tabs, shows(/^Failover took/));
   await expect(screen.getByLabel("Failover times").getByRole("listitem")).toHaveText([
     /shut down/,
-    /heartbeat timeout/,
+    /failure timeout/,
   ]);
 
   await beginAct("Half the class goes offline");
-  await voteUntil(tabs, shows(/Last write wins kept/));
+  await voteUntil(tabs, shows(/Last-write-wins kept/));
   const hasReceipt = (tab: Page) => tab.getByText(/saved, and then (it was|they were) lost/).isVisible();
   await expect.poll(async () => Promise.all(tabs.map(hasReceipt))).toContain(true);
 

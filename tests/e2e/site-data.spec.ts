@@ -30,7 +30,7 @@ test("where a browser may keep no site data a class is led, watched and joined, 
   const opening = context.waitForEvent("page");
   await teacher.getByRole("link", { name: "Open the screen" }).click();
   const wall = await opening;
-  await expect(wall.getByRole("heading", { name: "Who is here first?" })).toBeVisible();
+  await expect(wall.getByRole("heading", { name: "Scan to join" })).toBeVisible();
   const student = await context.newPage();
   await student.goto(server.origin);
   await student.getByLabel("Code from the screen").fill(wall.url());

@@ -59,7 +59,7 @@ test("a line through the room shows both sides before it cuts; one button heals 
   await meshed(tabs);
   const console = await context.newPage();
   await console.goto(lab.consoleUrl);
-  const line = console.getByRole("slider", { name: "Line through the room" });
+  const line = console.getByRole("slider", { name: "Partition line" });
   await line.focus();
   await console.keyboard.press("ArrowUp");
   // A clicker's key is the line's own here: it tilts it, and cuts nothing.

@@ -138,7 +138,7 @@ export const consoleStates: readonly PageState[] = [
     draw: () => (
       <Console
         lab={inAct}
-        deeds={[{ key: "ArrowDown", on: "Line through the room" }, { press: "Mumbai, replica" }]}
+        deeds={[{ key: "ArrowDown", on: "Partition line" }, { press: "Mumbai, replica" }]}
       />
     ),
   },

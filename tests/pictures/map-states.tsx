@@ -15,7 +15,7 @@ function cityOf(id: string, more: Partial<MapCity> = {}): MapCity {
 
 const north = ["montreal", "helsinki", "istanbul", "almaty", "beijing", "tokyo"];
 const south = ["lima", "sao-paulo", "lagos", "nairobi", "singapore", "sydney"];
-const leads = (id: string, name: string) => cityOf(id, { state: "primary", label: `${name} leads` });
+const leads = (id: string, name: string) => cityOf(id, { state: "primary", label: `${name} (primary)` });
 const copies = (from: readonly string[], to: string): MapLink[] =>
   from.map((id) => ({ from: id, to, look: "copies" }));
 const torn = [

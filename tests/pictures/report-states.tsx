@@ -166,7 +166,7 @@ export const reportStates: readonly PageState[] = [
         onMine={() => undefined}
         actions={
           <div className="flex gap-2">
-            <Button tone="main">See it again</Button>
+            <Button tone="main">Watch the replay</Button>
             <Button>Print</Button>
             <Button>Save</Button>
             <Button>CSV</Button>

@@ -88,7 +88,7 @@ const cutOff = aPod(
   {
     sides: [
       aSide("Mumbai", alone, { saved: 24 }),
-      aSide("The rest", rest, { leaders: [], canWrite: false, why: "Nobody leads here" }),
+      aSide("The rest", rest, { leaders: [], canWrite: false, why: "No primary is reachable" }),
     ],
     cutSinceMs: 55_000,
   },
@@ -174,7 +174,7 @@ const labs: Readonly<Record<string, LabPicture>> = {
   "screen-rift": aLab({ lesson: aLesson(3), pods: [torn({ saved: 14 }, { saved: 9 })] }),
   "screen-rift-no-leader": aLab({
     lesson: aLesson(5),
-    pods: [torn({ leaders: [], canWrite: false, why: "2 of the 5 that decide" }, { saved: 9 })],
+    pods: [torn({ leaders: [], canWrite: false, why: "2 of the 5 voters" }, { saved: 9 })],
   }),
   "screen-rift-all-lead": aLab({
     lesson: aLesson(4),

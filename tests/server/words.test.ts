@@ -118,11 +118,11 @@ test("with one writer a cut is told by who no longer hears the primary", () => {
   const view = viewOf("postgres-async", mumbai);
   const cut = reduceFaults(noFaults, { do: "cut", from: mumbai, to: delhi, oneWay: true }, sites);
   expect(hintsFor(view, cut, sites, cityOf)).toEqual([
-    "DELHI no longer hears MUMBAI, which leads: its copy grows old.",
+    "DELHI no longer receives updates from MUMBAI, so its data is going stale.",
   ]);
   const split = reduceFaults(noFaults, { do: "partition", groups: [[mumbai], [pune, delhi]] }, sites);
   expect(hintsFor(view, split, sites, cityOf)[0]).toBe(
-    "PUNE and DELHI no longer hear MUMBAI, which leads: their copies grow old.",
+    "PUNE and DELHI no longer receive updates from MUMBAI, so their data is going stale.",
   );
 });
 

@@ -7,7 +7,7 @@ import { screenThemeCookie, themeScript } from "../../_theme/theme";
 type Params = { readonly params: Promise<{ readonly code: string }> };
 
 export async function generateMetadata({ params }: Params): Promise<Metadata> {
-  return { title: `Screen, ${tidyCode((await params).code)}` };
+  return { title: `Projector, ${tidyCode((await params).code)}` };
 }
 
 /** The projector: read-only, no controls, no secrets. */

@@ -17,29 +17,29 @@ const south = { name: "South", sites: [], canSave: false };
 test("each act is told by what it lost, else by what it cost", () => {
   expect(acts.map((act) => happened(act, String))).toEqual([
     "Down for 21 s, until it was repaired.",
-    "3 saved votes died.",
-    "All survived. Down for 4.6 s.",
-    "South’s 9 replaced North’s 14.",
-    "14 and 9 made 23.",
+    "3 saved votes were lost.",
+    "Nothing was lost. Down for 4.6 s.",
+    "South’s 9 overwrote North’s 14.",
+    "14 and 9 merged into 23 votes.",
   ]);
   const [, , copyFirst, splits] = acts;
   if (copyFirst === undefined || splits === undefined) throw new Error("no such acts");
   const came = (act: Played, result: Partial<ActResult>) =>
     happened({ ...act, result: { ...act.result, ...result } }, () => "Mumbai");
-  expect(came(copyFirst, { customersWaitMs: 12_000 })).toBe("Back after 4.6 s. Most waited 12 s.");
+  expect(came(copyFirst, { customersWaitMs: 12_000 })).toBe("Back after 4.6 s. Most clients waited 12 s.");
   expect(came(copyFirst, { lostWrites: 52, gone: [site("mumbai")] })).toBe(
-    "52 saved votes died with Mumbai.",
+    "52 saved votes were lost when Mumbai failed.",
   );
   expect(came(copyFirst, { downMs: 0, worstMs: 0 })).toBe("Nobody had to wait.");
   expect(came({ ...copyFirst, asks: "sidesThatSaved" }, { sides: [north, south] })).toBe(
-    "Only North could save.",
+    "Only North could write.",
   );
   const bySide = [
     { name: "North", cast: 48, kept: 12 },
     { name: "South", cast: 49, kept: 10 },
   ];
   expect(came(splits, { merges: { cast: 97, lww: 22, crdt: 97, siblings: [48, 49], bySide } })).toBe(
-    "Of 97 votes in the cut, 22 counted.",
+    "Of 97 votes cast during the partition, 22 counted.",
   );
   expect(mostExpected([0, 0], ["a", "b"])).toBeNull();
   expect(mostExpected([2, 5], ["a", "b"])).toBe("b");
@@ -83,7 +83,7 @@ test("the names of acts are spoken in the lesson’s language, within our senten
     ...{ report: aReport, mine: site("tokyo"), onMine: () => undefined, actions: null },
   });
   const page = renderToStaticMarkup(LessonLanguage({ lang: "hi", children: sheet }));
-  const died = page.slice(page.indexOf("of them died"));
+  const died = page.slice(page.indexOf("later lost"));
   expect(died.replace(/^[^<]*(<!-- -->[^<]*)*/, "")).toMatch(/^<bdi lang="hi">“/);
 });
 
@@ -96,8 +96,8 @@ test("a student is told of their own votes, and of the city's customers only whe
     return renderToStaticMarkup(createElement(ReportSheet, sheet)).replace(/<[^>]+>/g, "");
   };
   expect(told("vote")).toMatch(
-    / 4 of your votes were saved\.1 of them died.*Background traffic in your city lost 2\./,
+    / 4 of your votes were saved\.1 was later lost.*Background traffic in your city lost 2\./,
   );
-  expect(told("none")).toContain(" 10 of your writes were saved.3 of them died");
+  expect(told("none")).toContain(" 10 of your writes were saved.3 were later lost");
   expect(told("none")).not.toContain("Background traffic in your city");
 });

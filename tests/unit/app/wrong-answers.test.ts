@@ -35,7 +35,7 @@ test("the wall says it of the wrong answer that most have given, and the report 
 test("where a later total replaced another, receipt and report say what would have kept every vote", async () => {
   expect(await textOf("seat-lost-to-the-other-side")).toContain("With a row per vote none is lost.");
   expect(await textOf("seat-lost-with-the-leader")).not.toContain("With a row per vote");
-  expect((await textOf("report")).match(/With a row per vote/g)).toHaveLength(1);
+  expect((await textOf("report")).match(/each vote in its own row/g)).toHaveLength(1);
 });
 
 test("where nobody has answered, the wall gives the answer and counts nobody", async () => {

@@ -150,7 +150,7 @@ function cutOff(ids: string) {
     cities: chosen.map((city) => ({
       ...{ ...city, name: city.city, says: city.city },
       ...(city.id === first
-        ? { state: "primary" as const, label: `${city.city} leads` }
+        ? { state: "primary" as const, label: `${city.city} (primary)` }
         : { state: "replica" as const }),
     })),
     ...{ links: [], room: { top: 6.3, right: 2.6, bottom: 3, left: 2.6 }, hole: null },
@@ -194,7 +194,7 @@ function withCustomers(chosen: typeof cities): Facts {
     cities: chosen.map((city, n) => ({
       ...{ ...city, name: city.city, says: city.city },
       ...(n < 2
-        ? { state: "primary" as const, label: `${city.city} leads` }
+        ? { state: "primary" as const, label: `${city.city} (primary)` }
         : { state: "customer" as const }),
     })),
     ...{ links: [], room: { top: 6.3, right: 2.6, bottom: 3, left: 2.6 }, hole: null },

@@ -8,13 +8,13 @@ const sites = [aSite(mumbai as SiteId, { role: "primary" }), aSite(london as Sit
 const labelsOf = (pod: ReturnType<typeof aPod>) => mapOf([], pod).cities.map(({ label }) => label ?? null);
 
 test("one of a few leads; where every city takes writes, none does, though some are still on their way there", () => {
-  expect(labelsOf(aPod(sites))).toEqual(["Mumbai leads", null, null]);
+  expect(labelsOf(aPod(sites))).toEqual(["Mumbai (primary)", null, null]);
   expect(labelsOf(aPod(sites, {}, "dynamodb-global-tables"))).toEqual([null, null, null]);
 });
 
 test("a leader that has lost writes is still shown as the one who leads", () => {
   const pod = aPod([aSite(mumbai as SiteId, { role: "primary", status: "diverged" }), ...sites.slice(1)]);
-  expect(mapOf([], pod).cities[0]).toMatchObject({ state: "primary", label: "Mumbai leads" });
+  expect(mapOf([], pod).cities[0]).toMatchObject({ state: "primary", label: "Mumbai (primary)" });
 });
 
 test("on a side that can save nothing nobody leads, whatever the city that led still believes", () => {
@@ -22,7 +22,7 @@ test("on a side that can save nothing nobody leads, whatever the city that led s
   const rest = aSide("The rest", [london, lima] as SiteId[], { leaders: [], canWrite: false });
   expect(labelsOf(aPod(sites, { sides: [alone, rest] }))).toEqual([null, null, null]);
   expect(labelsOf(aPod(sites, { sides: [{ ...alone, canWrite: true }, rest] }))).toEqual([
-    "Mumbai leads",
+    "Mumbai (primary)",
     null,
     null,
   ]);
@@ -31,7 +31,7 @@ test("on a side that can save nothing nobody leads, whatever the city that led s
 test("two cities that a cut has parted both lead", () => {
   const two = [mumbai, london].map((id) => aSite(id as SiteId, { role: "primary" }));
   const sides = [mumbai, london].map((id) => aSide(String(id), [id as SiteId], { leaders: [id as SiteId] }));
-  expect(labelsOf(aPod(two, { sides }))).toEqual(["Mumbai leads", "London leads"]);
+  expect(labelsOf(aPod(two, { sides }))).toEqual(["Mumbai (primary)", "London (primary)"]);
 });
 
 test("with one server the other cities are its customers, and no replicas", () => {
@@ -39,8 +39,8 @@ test("with one server the other cities are its customers, and no replicas", () =
   const { cities } = mapOf([], { ...pod, view: { ...view, members: [mumbai as SiteId] } });
   expect(cities.map(({ state, says }) => [state, says])).toEqual([
     ["primary", "Mumbai, primary, epoch 1"],
-    ["customer", "London, customer"],
-    ["customer", "Lima, customer"],
+    ["customer", "London, client"],
+    ["customer", "Lima, client"],
   ]);
 });
 
@@ -50,7 +50,7 @@ test("who votes and who learns have shapes of their own", () => {
   const twoVote = { ...view, cluster: { ...cluster, raft: { ...cluster.raft, voters: 2 } } };
   const { cities } = mapOf([], { ...pod, view: twoVote });
   expect(cities.map(({ state }) => state)).toEqual(["primary", "replica", "learner"]);
-  expect(cities[2]?.says).toBe("Lima, replica, epoch 1, has no vote");
+  expect(cities[2]?.says).toBe("Lima, replica, epoch 1, non-voting");
 });
 
 test("a customer's line leaves a dead site when somebody else leads, and not before", () => {

@@ -49,6 +49,16 @@ test("while a class writes its merge the wall shows the question, and what a fun
   expect(sceneOf(explained)).toMatchObject({ show: "own-merge", merged });
 });
 
+test("the takeaway replaces an act's result, even in a merge exercise that has none", () => {
+  const takeaway = { term: "CRDT", text: "Replicas converge." };
+  const task = { do: "merge", exercise: "cart", ask: "", key: "", by: "site" } as const;
+  const shown = (now: Parameters<typeof aLesson>[1], result: ActResult | null) =>
+    sceneOf(aLab({ lesson: aLesson(0, { step: "explain", ...now }, [{ takeaway, result }]) })).show;
+  expect(shown({}, aResult())).toBe("failover");
+  expect(shown({ showsTakeaway: true }, aResult())).toBe("takeaway");
+  expect(shown({ showsTakeaway: true, task }, null)).toBe("takeaway");
+});
+
 test("an outage takes the wall from a rift, stands still for 1.5 s when it ends, and gives it back", () => {
   const during = { lastOkMs: 50_000, firstOkMs: null, failed: 4 };
   const cut = { sides, cutSinceMs: 49_000 };
@@ -77,7 +87,7 @@ test("a lab without a lesson has the same screens; several pods stand side by si
 });
 
 test("while nothing is broken the wall says who leads, and of one server that it has everything", () => {
-  expect(calmHeadline(aPod(three))).toBe("Mumbai leads.");
+  expect(calmHeadline(aPod(three))).toBe("Mumbai is the primary.");
   expect(calmHeadline(aPod([aSite(lagos, { role: "primary" })], {}, "single"))).toBe(
     "Everything is in Lagos.",
   );
@@ -85,18 +95,18 @@ test("while nothing is broken the wall says who leads, and of one server that it
 
 test("a leader whose line to its watcher is cut leads on, and the wall says both", () => {
   const faults = reduceFaults(noFaults, { do: "cut", from: mumbai, to: "coordinator", oneWay: false }, []);
-  expect(calmHeadline(aPod(three, { faults }))).toBe("Mumbai leads. Its line is cut.");
+  expect(calmHeadline(aPod(three, { faults }))).toBe("The coordinator cannot hear Mumbai.");
 });
 
 test("the wall tells of copies whose disks are slow, and not of the leader's own", () => {
   const slowed = (site: SiteId) =>
     calmHeadline(aPod(three, { faults: reduceFaults(noFaults, { do: "disk", site, delayMs: 1500 }, []) }));
-  expect([slowed(london), slowed(mumbai)]).toEqual(["Mumbai leads. Copies are slow.", "Mumbai leads."]);
+  expect([slowed(london), slowed(mumbai)]).toEqual(["Mumbai’s replicas are slow.", "Mumbai is the primary."]);
 });
 
 test("a line of a result whose figure changes is the same line, and does not vanish to come in again", () => {
   const keysOf = (ms: number) =>
-    InTurn({ lines: ["No answer was old.", `A save took ${ms} ms.`] }).map(({ key }) => key);
+    InTurn({ lines: ["No stale reads.", `A write took ${ms} ms.`] }).map(({ key }) => key);
   expect(keysOf(28)).toEqual(keysOf(27));
 });
 
@@ -112,16 +122,16 @@ test("the wall tells of a clock that is wrong, and of customers that they take n
     sites: writers.map((site, i) => (i < count ? { ...site, status: "dead" as const } : site)),
   });
   expect([1, 2, 3].map((count) => calmHeadline(without(count)))).toEqual([
-    `${writers[0]?.city} is gone. The others go on.`,
-    "Two cities are gone. The others go on.",
-    "Every city is gone.",
+    `${writers[0]?.city} is down. The rest carry on.`,
+    "Two cities are down. The rest carry on.",
+    "Every city is down.",
   ]);
   const far = reduceFaults(
     noFaults,
     { do: "link", from: london, to: lagos, delayMs: 500, oneWay: false },
     three.map(({ id }) => id),
   );
-  expect(calmHeadline({ ...everywhere, faults: far })).toBe("The cities are 0.5 s apart.");
+  expect(calmHeadline({ ...everywhere, faults: far })).toBe("Network latency is 0.5 s.");
   const faults = reduceFaults(noFaults, { do: "clock", site: london, skewMs: 5000 }, []);
   expect(calmHeadline({ ...everywhere, faults })).toBe("London’s clock is 5 s fast.");
   const behind = reduceFaults(noFaults, { do: "clock", site: london, skewMs: -5000 }, []);
@@ -131,13 +141,13 @@ test("the wall tells of a clock that is wrong, and of customers that they take n
 test("those who are gone decide nothing, however many they are", () => {
   const deciding = decidingOf(aResult({ gone: [mumbai, london] }), aPod(three, {}, "etcd-raft"));
   expect(deciding?.parts).toEqual([
-    { name: "Still there", count: 1, canDecide: false },
-    { name: "Gone", count: 2, canDecide: false },
+    { name: "Running", count: 1, canDecide: false },
+    { name: "Down", count: 2, canDecide: false },
   ]);
 });
 
 test("every headline fits one line of the wall, and is as large as that allows", () => {
-  expect(fitted(["Mumbai leads."], 8.5)).toBe("8.5rem");
+  expect(fitted(["Mumbai is the primary."], 8.5)).toBe("8.5rem");
   const long = Number.parseFloat(fitted(["North can write. South cannot."], 8.5));
   expect(long).toBeGreaterThan(7.8);
   // Its width in Geist, as a browser measured it, in heights of a letter.
@@ -147,10 +157,12 @@ test("every headline fits one line of the wall, and is as large as that allows",
 test("the headline of a rift says who says yes", () => {
   const [north, south] = [aSide("North", [london]), aSide("South", [mumbai, lagos])];
   const silent = { canWrite: false, leaders: [] };
-  expect(riftHeadline([north, south])).toBe("Two leaders. Both say yes.");
+  expect(riftHeadline([north, south])).toBe("Two primaries. Both accept writes.");
   expect(riftHeadline([north, { ...south, ...silent }])).toBe("North can write. South cannot.");
-  expect(riftHeadline([north, { ...south, leaders: [mumbai, lagos] }])).toBe("Two halves. Both say yes.");
-  expect(riftHeadline([north, south, aSide("West", [mumbai])])).toBe("Three leaders. All say yes.");
+  expect(riftHeadline([north, { ...south, leaders: [mumbai, lagos] }])).toBe(
+    "Two sides. Both accept writes.",
+  );
+  expect(riftHeadline([north, south, aSide("West", [mumbai])])).toBe("Three primaries. All accept writes.");
   expect(
     riftHeadline([
       { ...north, ...silent },
@@ -161,22 +173,22 @@ test("the headline of a rift says who says yes", () => {
 
 test("where a cut-off leader still serves everybody, the headline says what that is worth", () => {
   const leader = aSide("Frankfurt", [mumbai]);
-  const served = { leaders: [], why: "Nobody leads here" };
+  const served = { leaders: [], why: "No primary is reachable" };
   expect(riftHeadline([leader, aSide("The rest", [london, lagos], served)])).toBe(
-    "Frankfurt says yes. Nobody copies.",
+    "Frankfurt takes writes. Nothing replicates.",
   );
   const north = aSide("North", [london, lagos], { leaders: [london] });
   expect(riftHeadline([north, aSide("South", [mumbai], served)])).toBe(
-    "North says yes. South copies nothing.",
+    "North takes writes. None reach South.",
   );
 });
 
 test("a side is told by what it saved, or by the number that keeps it from saving", () => {
   const pod = aPod([aSite(london), aSite(lagos)]);
-  const why = "1 of the 2 that must confirm";
+  const why = "1 of the 2 replicas needed";
   expect(sideFigure(aSide("North", [london], { canWrite: false, why }), "vote", pod)).toEqual({
     value: "1",
-    unit: "of the 2 that must confirm",
+    unit: "of the 2 replicas needed",
   });
   expect(sideFigure(aSide("South", [lagos], { saved: 1 }), "vote", pod)).toEqual({
     value: "1",
@@ -186,8 +198,8 @@ test("a side is told by what it saved, or by the number that keeps it from savin
 
 test("where a majority decides both sides are told by how much of it they have", () => {
   const pod = aPod([aSite(london), aSite(mumbai), aSite(lagos, { status: "dead" })], {}, "etcd-raft");
-  const unit = "of the 3 that decide";
-  const silent = { canWrite: false, why: "1 of the 3 that decide" };
+  const unit = "of the 3 voters";
+  const silent = { canWrite: false, why: "1 of the 3 voters" };
   expect(sideFigure(aSide("North", [london], silent), "vote", pod)).toEqual({ value: "1", unit });
   expect(sideFigure(aSide("South", [mumbai, lagos], { saved: 9 }), "vote", pod)).toEqual({
     value: "1",
@@ -202,19 +214,19 @@ test("what a failover cost is two true sentences", () => {
   ]);
   expect(failoverHeadline(aResult(), "write")).toEqual([
     "Nobody had to wait.",
-    "Every saved write is there.",
+    "Every saved write survived.",
   ]);
   expect(failoverHeadline(aResult({ downMs: 0, worstMs: 13_900 }), "write")[0]).toBe(
-    "Somebody waited 13.9 seconds.",
+    "One city waited 13.9 seconds.",
   );
   const second = (result: Partial<ActResult>) => failoverHeadline(aResult(result), "vote")[1];
-  expect(second({ unknownWrites: 2 })).toBe("The fate of 2 saved votes is unknown.");
+  expect(second({ unknownWrites: 2 })).toBe("2 saved votes may be lost.");
   expect(second({ lostWrites: 3, unknownWrites: 2 })).toBe("3 saved votes are gone, 2 unknown.");
   const firstOf = (result: Partial<ActResult>) => failoverHeadline(aResult(result), "vote")[0];
-  expect(firstOf({ downMs: 2900, customersWaitMs: 8500 })).toBe("Customers waited 8.5 s.");
+  expect(firstOf({ downMs: 2900, customersWaitMs: 8500 })).toBe("Clients waited 8.5 s.");
   expect(foundLaterMs(aResult({ downMs: 2900, customersWaitMs: 8500 }))).toBe(5600);
   expect(firstOf({ downMs: 2900, customersWaitMs: 3100 })).toBe("Down for 2.9 seconds.");
-  expect(firstOf({ downMs: 2900, leaderChanges: 6 })).toBe("6 new leaders.");
+  expect(firstOf({ downMs: 2900, leaderChanges: 6 })).toBe("6 failovers.");
   expect(secondsWords(125_000)).toBe("2:05 minutes");
 });
 
@@ -223,11 +235,11 @@ test("the first sentence of a result answers what the class was asked", () => {
   const after = (asks: ActPicture["asks"], result: Partial<ActResult>) =>
     resultHeadline({ id: "an-act", asks }, aResult(result), told);
   const reads = { staleReads: 18, reads: 240, writeP50Ms: 3 };
-  expect(after("staleShare", reads)).toEqual(["18 of 240 answers were old.", "A save took 3 ms."]);
+  expect(after("staleShare", reads)).toEqual(["18 of 240 reads were stale.", "A write took 3 ms."]);
   // The number that was asked for, and not one from which it would have to be guessed.
   const atOnce = (saved: number) =>
     after("answeredWithin1sShare", { reads: 240, writeP50Ms: 1003, atOnce: { asked: 40, saved } });
-  expect(atOnce(0)).toEqual(["No vote was saved within a second.", "No answer was old."]);
+  expect(atOnce(0)).toEqual(["No vote was saved within a second.", "No stale reads."]);
   expect([atOnce(3)[0], atOnce(40)[0]]).toEqual([
     "3 of 40 votes were saved within a second.",
     "Every vote was saved within a second.",
@@ -239,23 +251,23 @@ test("the first sentence of a result answers what the class was asked", () => {
       aResult({ reads: 240, writeP50Ms: 1600, downMs: 2100, leaderChanges }),
       { ...told, isQuorum: false },
     )[0];
-  expect([led(0), led(1)]).toEqual(["A save took 1.6 seconds.", "A save took 1.6 seconds."]);
+  expect([led(0), led(1)]).toEqual(["A write took 1.6 seconds.", "A write took 1.6 seconds."]);
   const side = (name: string, canSave: boolean) => ({ name, canSave, sites: [] });
   const saved = (...sides: NonNullable<ActResult["sides"]>) => after("sidesThatSaved", { sides })[0];
-  expect(saved(side("North", false), side("South", true))).toBe("Only South could save.");
-  expect(saved(side("North", true), side("South", true))).toBe("Both sides could save.");
-  expect(saved(side("North", false), side("South", false))).toBe("Neither side could save.");
-  expect(after("failovers", { leaderChanges: 0 })[0]).toBe("The leader stayed.");
+  expect(saved(side("North", false), side("South", true))).toBe("Only South could write.");
+  expect(saved(side("North", true), side("South", true))).toBe("Both sides could write.");
+  expect(saved(side("North", false), side("South", false))).toBe("Neither side could write.");
+  expect(after("failovers", { leaderChanges: 0 })[0]).toBe("There was no failover.");
   const fastClock = { site: lagos, aheadMs: 5000, beat: null };
   expect(after("lostShare", { fastClock, lostWrites: 2 })).toEqual([
     "Lima’s clock was 5 s fast.",
-    "2 saved votes are gone, none of them its own.",
+    "2 saved votes are gone, none from that city.",
   ]);
-  expect(after("refusedShare", { refused: 2, saved: 5 })[0]).toBe("2 of 7 votes were refused.");
+  expect(after("refusedShare", { refused: 2, saved: 5 })[0]).toBe("2 of 7 votes were rejected.");
   const phases = { noticedMs: 2900, decidedMs: 200, savedMs: 0 };
   expect(after("customersWaitMs", { downMs: 3100, phases, customersWaitMs: 12_000 })).toEqual([
-    "Customers waited 12.0 s.",
-    "Somebody led after 3.1 s.",
+    "Clients waited 12.0 s.",
+    "Failover took 3.1 s.",
   ]);
   // Some acts ask for a thing and not for a number.
   const own = (id: string, result: Partial<ActResult>) =>

@@ -103,7 +103,7 @@ test("a phone has the colour of what its city is", () => {
   const agreed = pod("etcd-raft", null, { outage });
   const sites = agreed.sites.map((each, i) => (i === 0 ? each : { ...each, status: "dead" as const }));
   expect(standingOf({ ...agreed, sites }, site("tokyo"), false)).toMatchObject({
-    noMajority: expect.stringMatching(/^1 of the \d+ that decide are left: no majority\.$/),
+    noMajority: expect.stringMatching(/^No quorum: 1 of the \d+ voters is left\.$/),
   });
   // Where every city writes, nobody leads.
   expect(colour(pod("dynamodb-global-tables", null), "tokyo", true)).toBe("plain");
