@@ -29,7 +29,7 @@ export function FindSystem({
         onChange={({ target }) => onChange({ typed: target.value, ask })}
       />
       <select
-        aria-label="Order of the systems"
+        aria-label="Sort or group systems"
         value={ask}
         className={`${box} max-w-full font-city`}
         onChange={({ target }) => onChange({ typed, ask: target.value })}

@@ -46,7 +46,7 @@ export function PresetWords({ name }: { readonly name: string }) {
           target="_blank"
           rel="noopener"
         >
-          Its real parameters, and what is left out
+          How this model compares with the real system
         </a>
       </p>
     </>

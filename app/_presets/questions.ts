@@ -8,11 +8,11 @@ import type { Preset } from "@/lib/scenario/presets/preset";
 export type Question = { readonly ask: string; readonly answerOf: (preset: Preset) => string };
 
 export const writers: Readonly<Record<ClusterMode, string>> = {
-  "active-passive": "One city leads, the others copy it",
-  consensus: "Most cities agree on every write",
-  "active-active": "Every city takes writes",
-  quorum: "Some cities answer for each thing",
-  single: "No copy",
+  "active-passive": "Active-passive: one primary",
+  consensus: "Consensus: a majority commits",
+  "active-active": "Active-active: every city",
+  quorum: "Quorum: leaderless replicas",
+  single: "No replication",
 };
 
 /** Answers from what an expert expects of each system under six accidents, to which a test holds its miniature. */
@@ -27,25 +27,25 @@ function byExpectation(
 
 /** By this one lists are ordered while nobody asks. */
 export const whoWrites: Question = {
-  ask: "Who may write?",
+  ask: "Who accepts writes?",
   answerOf: ({ cluster: { mode } }) => writers[mode],
 };
 
 export const questions: readonly Question[] = [
   whoWrites,
   {
-    ask: "May a saved write be lost?",
+    ask: "Can acknowledged writes be lost?",
     answerOf: byExpectation((of, all) => {
-      if (all.every(({ lost }) => lost === "no")) return "Not by a crash or a cut";
-      return of("calm").lost === "no" ? "Yes, by a crash or a cut" : "Yes, with nothing broken";
+      if (all.every(({ lost }) => lost === "no")) return "Not in a crash or partition";
+      return of("calm").lost === "no" ? "Yes, in a crash or partition" : "Yes, even without a fault";
     }),
   },
   {
-    ask: "Who can write while the network is cut?",
+    ask: "Who can write during a partition?",
     answerOf: byExpectation((of) => {
       const [least, most] = of("split").served;
       if (least >= 4) return "Both sides";
-      return least === 3 && most === 3 ? "The larger side" : "One side at most, and not always the larger";
+      return least === 3 && most === 3 ? "The majority side" : "At most one side, not always the majority";
     }),
   },
 ];

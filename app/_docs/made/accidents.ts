@@ -28,23 +28,23 @@ export function expectedSheet(expects: Kind["expects"]): string {
     plain(expects[accident].why),
   ]);
   return folded(
-    "What to expect of an accident",
+    "Expected behaviour under faults",
     blocks([
       small(
-        "Five cities vote on one thing. For 14 s something is wrong with the first, which leads where one does.",
+        "Clients in five cities vote by incrementing one counter. A 14 s fault affects the first city, which is the primary if the system has one.",
       ),
-      table(["What happens", "What to expect", "Why"], rows),
+      table(["Fault", "Expected result", "Why"], rows),
     ]),
   );
 }
 
 const accidentWords: Readonly<Record<Accident, string>> = {
-  calm: "Nothing",
+  calm: "None",
   crash: "The first site crashes",
-  "cut off": "The first city is cut off from all others",
-  freeze: "The first site is frozen",
-  split: "The first two cities and the other three are apart",
-  "lost link": "The link between the first two is lost",
+  "cut off": "The first city is isolated",
+  freeze: "The first site is paused",
+  split: "The first two cities are partitioned from the other three",
+  "lost link": "The link between the first two cities fails",
 };
 
 function outcomeWords({ served, downS, worstS, lost, stale }: Expectation): string {
@@ -52,9 +52,9 @@ function outcomeWords({ served, downS, worstS, lost, stale }: Expectation): stri
     `${amount(served)} of ${cities.length} cities are served.`,
     worstS[1] === 0
       ? ""
-      : `Nobody can write for ${amount(downS)} s, the worst-off city for ${amount(worstS)} s.`,
-    likely(lost, "Saved votes are lost.", "Saved votes may be lost."),
-    likely(stale, "Some see an old count.", "Some may see an old count."),
+      : `Write downtime is ${amount(downS)} s cluster-wide and ${amount(worstS)} s in the worst-affected city.`,
+    likely(lost, "Acknowledged votes are lost.", "Acknowledged votes may be lost."),
+    likely(stale, "Some reads are stale.", "Some reads may be stale."),
   ]);
 }
 
@@ -74,34 +74,34 @@ export function documentedSheet(runs: readonly DocumentedRun[]): string {
     documentedInLab(run),
   ]);
   return blocks([
-    "### What is written of the real one",
-    table(["What happens", "The real one", "In this lab"], rows),
+    "### Documented behaviour",
+    table(["Fault", "Real system", "In this lab"], rows),
     written(runs.flatMap(({ sources }) => sources)),
   ]);
 }
 
 const documentedFaultWords: Readonly<Record<DocumentedFault, string>> = {
   crash: "One site crashes",
-  isolate: "One site is cut off",
-  freeze: "One site is frozen",
-  alone: "All others crash",
+  isolate: "One site is isolated",
+  freeze: "One site is paused",
+  alone: "All other sites crash",
 };
 
 const told: Readonly<Record<Told, string>> = {
-  saved: "can save",
-  refused: "are refused",
-  "no answer": "get no answer",
+  saved: "succeed",
+  refused: "are rejected",
+  "no answer": "time out",
 };
 
 function toldWords({ inside, world }: Pick<DocumentedRun, "inside" | "world">): string {
   return inside === world
-    ? `All clients ${told[inside]}.`
-    : `Its own clients ${told[inside]}, others ${told[world]}.`;
+    ? `All writes ${told[inside]}.`
+    : `Writes from local clients ${told[inside]}; writes from other clients ${told[world]}.`;
 }
 
 /** "The same", or what differs and why. */
 function documentedInLab({ inside, world, inLab }: DocumentedRun): string {
-  if (inLab === undefined) return "The same.";
+  if (inLab === undefined) return "Same behaviour.";
   const { why, ...differs } = inLab;
   return `${toldWords({ inside, world, ...differs })} ${plain(why)}`;
 }
@@ -115,25 +115,27 @@ export function measuredSheet({ versions, date, timeout, runs }: MeasuredSystem)
     measuredInLab(run),
   ]);
   return blocks([
-    "### Measured on the real one",
-    small(`${plain(versions)}, ${date}. A timeout is ${code(`${timeout.name} ${timeout.value}`)}.${missed}`),
-    table(["What happened", "Measured on the real one", "In this lab"], rows),
+    "### Measured behaviour",
+    small(
+      `${plain(versions)}, ${date}. Times are multiples of the timeout ${code(`${timeout.name} ${timeout.value}`)}.${missed}`,
+    ),
+    table(["Fault", "Real system", "In this lab"], rows),
   ]);
 }
 
 const measuredFaultWords: Readonly<Record<MeasuredFault, string>> = {
-  crash: "The first primary crashes",
-  wipe: "The first primary crashes and has kept nothing on disk",
-  isolate: "The first primary is cut off",
-  freeze: "The first primary is frozen",
-  alone: "Both others crash",
-  "cut, then crash": "The first primary is cut off, then crashes",
+  crash: "The primary crashes",
+  wipe: "The primary crashes and loses its data",
+  isolate: "The primary is isolated",
+  freeze: "The primary is paused",
+  alone: "Both other sites crash",
+  "cut, then crash": "The primary is isolated, then crashes",
 };
 
 /** Said once for a system: it is the same in every run, since nothing is broken yet. */
 const readWords: Readonly<Record<"found" | "missed", string>> = {
-  found: "A reader at another site sees at once what was saved.",
-  missed: "A reader at another site, asked at once, did not see yet what was saved.",
+  found: "An acknowledged write is immediately visible on another site.",
+  missed: "A read on another site immediately after an acknowledged write was stale.",
 };
 
 function realWords(real: Course): string {
@@ -145,7 +147,7 @@ function realWords(real: Course): string {
 function measuredInLab(run: MeasuredRun): string {
   const { differs = {} } = run;
   const names = Object.keys(differs) as (keyof Course)[];
-  if (names.length === 0) return "The same.";
+  if (names.length === 0) return "Same behaviour.";
   const words = courseWords(inLabOf(run));
   const reasons = names.map((name) => plain(differs[name]?.why ?? ""));
   return [...new Set([...names.map((name) => words[name]), ...reasons])].join(" ");
@@ -165,25 +167,32 @@ function courseWords({
 }: Course): Readonly<Record<keyof Course, string>> {
   const serving = {
     first:
-      (wait ?? 0) <= unnoticed ? "It goes on saving." : `It saves again after ${timeoutWords(wait ?? 0)}.`,
-    successor: `Another site saves after ${timeoutWords(wait ?? 0)}.`,
-    nobody: "Nobody can save until it is over.",
+      (wait ?? 0) <= unnoticed
+        ? "The primary keeps accepting writes."
+        : `The same primary accepts writes again after ${timeoutWords(wait ?? 0)}.`,
+    successor: `A new primary accepts writes after ${timeoutWords(wait ?? 0)}.`,
+    nobody: "Writes are unavailable until the fault ends.",
   }[writer];
   return {
     writer: serving,
     wait: serving,
-    lost: lost === 0 ? "Nothing is lost." : `${lost} saved ${lost === 1 ? "write is" : "writes are"} lost.`,
+    lost:
+      lost === 0
+        ? "No writes are lost."
+        : `${lost} acknowledged ${lost === 1 ? "write is" : "writes are"} lost.`,
     told: {
       saved: "",
-      refused: "Its own clients are refused.",
-      "no answer": "Its own clients get no answer.",
+      refused: "Local writes on the original primary are rejected.",
+      "no answer": "Local writes on the original primary time out.",
     }[told],
     after:
       after === null
         ? ""
-        : { primary: "It leads in the end.", replica: "It follows in the end.", apart: "It stays apart." }[
-            after
-          ],
+        : {
+            primary: "The original primary ends up as the primary.",
+            replica: "The original primary rejoins as a replica.",
+            apart: "The original primary does not rejoin.",
+          }[after],
     read: read === null ? "" : readWords[read],
   };
 }

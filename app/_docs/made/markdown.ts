@@ -35,4 +35,4 @@ export const folded = (title: string, inner: string) =>
 
 /** Where a reader can check what stands above, one tap away; each source once. */
 export const written = (sources: readonly Source[]) =>
-  folded("Where that is written", list([...new Set(sources.map((source) => plain(sourceWords(source))))]));
+  folded("Sources", list([...new Set(sources.map((source) => plain(sourceWords(source))))]));

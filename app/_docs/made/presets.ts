@@ -16,7 +16,7 @@ import { blocks, code, list, plain, small, table, written } from "./markdown";
 /** The presets in a few words each. */
 export const presetTable = () =>
   table(
-    ["Preset", "What it is"],
+    ["Preset", "Description"],
     presets.map(({ name, title, paragraph }) => [`[${plain(title)}](presets.md#${name})`, plain(paragraph)]),
   );
 
@@ -45,15 +45,15 @@ function sheetOf(preset: Preset): string {
   return blocks([
     `## <a id="${name}"></a>${plain(title)}`,
     plain(paragraph),
-    small(`${code(name)}, made for ${sites === 1 ? "one site" : `${sites} sites`}`),
+    small(`${code(name)}, ${sites === 1 ? "one site" : `${sites} sites`} by default`),
     expects === undefined ? null : expectedSheet(expects),
-    table(["Parameter", "Real", "In class"], parameters),
+    table(["Parameter", "Real system", "In this lab"], parameters),
     ...settingsOf(name).map(settingSheet),
     clientSheet(name, clients),
     voice === undefined ? null : errorSheet(voice),
     measured === undefined ? null : measuredSheet(measured),
     documented === undefined ? null : documentedSheet(documented),
-    "### What the miniature leaves out",
+    "### Differences from the real system",
     list(leavesOut.map(plain)),
     written(sources),
   ]);
@@ -62,13 +62,13 @@ function sheetOf(preset: Preset): string {
 /** What each value of a setting means, and what the lab measured for it. */
 function settingSheet({ name, values, sources }: Setting): string {
   const rows = values.map((value) => [code(value.value), plain(value.means), plain(priceOf(value))]);
-  return blocks([`### ${code(name)}`, table(["Value", "Means", "Price"], rows), written(sources)]);
+  return blocks([`### ${code(name)}`, table(["Value", "Meaning", "Trade-off"], rows), written(sources)]);
 }
 
 const accidentWords: Readonly<Partial<Record<Accident, string>>> = {
-  calm: "with nothing broken",
-  crash: "when the leader crashes",
-  "cut off": "when the leader is cut off",
+  calm: "even without a fault",
+  crash: "when the primary crashes",
+  "cut off": "when the primary is isolated",
 };
 
 function priceOf({ lost = {}, stale = {} }: SettingValue): string {
@@ -77,25 +77,21 @@ function priceOf({ lost = {}, stale = {} }: SettingValue): string {
       likely === "no" ? [] : [accidentWords[accident as Accident] ?? accident],
     );
   const [losses, old] = [when(lost), when(stale)];
-  if (losses.length > 0) return `saved writes are lost ${losses.join(", and ")}`;
-  return old.length > 0 ? `reads are old ${old.join(", and ")}` : "time";
+  if (losses.length > 0) return `acknowledged writes are lost ${losses.join(", and ")}`;
+  return old.length > 0 ? `reads are stale ${old.join(", and ")}` : "latency";
 }
 
 /** What drivers and routes of the real system do by themselves when a site does not answer. */
 function clientSheet(preset: string, { real, sources }: ClientSide): string {
   const cluster = resolveCluster({ preset });
-  const inLab = cluster.ok ? [`In class: ${inClass(driverOf(cluster.value))}`] : [];
-  return blocks([
-    "### What its clients do by themselves",
-    list([...real.map(plain), ...inLab]),
-    written(sources),
-  ]);
+  const inLab = cluster.ok ? [`In this lab, ${inClass(driverOf(cluster.value))}`] : [];
+  return blocks(["### Client retries and failover", list([...real.map(plain), ...inLab]), written(sources)]);
 }
 
 function inClass({ attemptMs, attempts, fall, backAfterMs, needsCaughtUp }: Driver): string {
   const failures = fall === 1 ? "failed" : `failed ${fall} times`;
-  const back = `until it has answered for ${backAfterMs / 1000} s${needsCaughtUp ? " and has caught up" : ""}`;
-  return `an answer is awaited for ${attemptMs / 1000} s, and up to ${attempts} attempts are made. A site that ${failures} is passed over where there is another, ${back}.`;
+  const back = `until it has been healthy for ${backAfterMs / 1000} s${needsCaughtUp ? " and has caught up" : ""}`;
+  return `a client makes up to ${attempts} attempts, each with a ${attemptMs / 1000} s timeout. If another site is available, it avoids one that has ${failures} ${back}.`;
 }
 
 /** What a client of the real system reads where the lab refuses one. */
@@ -104,5 +100,5 @@ function errorSheet({ speaker, errors }: Voice): string {
     plain(errorCodes[name as ErrorCode]),
     code(words),
   ]);
-  return blocks([`### What ${speaker} says to its clients`, table(["In this lab", speaker], rows)]);
+  return blocks([`### ${speaker} error messages`, table(["In this lab", speaker], rows)]);
 }

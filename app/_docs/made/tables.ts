@@ -40,7 +40,7 @@ const tables = {
   presets: presetSheets,
   "lesson facts": () =>
     table(
-      ["Lesson", "What it says of real systems", "Read in"],
+      ["Lesson", "Claim about real systems", "Source"],
       bundledLessons.flatMap(({ lesson, facts = [] }) =>
         facts.map(({ says, source }) => [plain(lesson.name), plain(says), plain(source)]),
       ),
@@ -49,12 +49,12 @@ const tables = {
   meetings: meetingTable,
   "merge rules": () =>
     table(
-      ["Rule", "What it does"],
+      ["Rule", "Description"],
       rules.map((rule) => [plain(ruleFacts[rule].name), plain(ruleFacts[rule].how)]),
     ),
   verbs: verbTable,
-  errors: () => named(["Code", "What it means"], errorCodes),
-  settings: () => named(["Setting", "What it does"], settingTexts),
+  errors: () => named(["Code", "Meaning"], errorCodes),
+  settings: () => named(["Setting", "Description"], settingTexts),
 } as const;
 
 /** The same text with every table as the code is now: each stands between two remarks that nobody sees. */
@@ -62,7 +62,7 @@ export function withTables(markdown: string): string {
   return markdown.replaceAll(
     /(<!-- from the code: ([\w ]+) -->\n).*?(<!-- end -->)/gs,
     (_, begin: string, name: string, end: string) => {
-      if (!(name in tables)) throw new Error(`the docs ask for ${name}, which nothing makes`);
+      if (!(name in tables)) throw new Error(`The docs refer to an unknown generated table: ${name}`);
       return `${begin}\n${tables[name as keyof typeof tables]()}\n\n${end}`;
     },
   );

@@ -6,30 +6,31 @@ import { code, table } from "./markdown";
 
 /** What verbs do that break and mend nothing; a fault says so itself. Their fields are read from the schema. */
 const others: Readonly<Record<Exclude<CommandVerb["do"], FaultName>, string>> = {
-  op: 'One operation, answered with its result. `site` is whose client asks; "route" is a client of the world, who lives in the city `home`.',
-  promote: "An operator makes this site the primary.",
-  failback: "An operator gives the lead back to this site.",
-  rejoin: "An operator lets this site take its place as a replica again.",
-  resolve: "Somebody settles a key: `value` replaces all that the site holds of it.",
-  configure: "Changes the cluster while it runs: single axes, or a whole preset.",
-  traffic: "So many operations a second of the world's clients, as shares of writes and reads. 0 is none.",
-  phase: "A name for what the class is doing, for whoever reads the state of the lab.",
-  freeze: "Every site refuses operations, and the world's clients rest.",
-  unfreeze: "The class can go on.",
-  reset: "Data and faults are gone. The class stays.",
-  lock: "Nobody new can join.",
-  unlock: "Whoever comes can join again.",
-  kick: "The seat of this city is free for somebody else.",
-  repair: "Everything that was broken is whole: links, clocks, disks and pauses, and crashed sites start.",
-  addBots: "So many more cities, run by the server.",
-  next: "A lesson's next step, whatever it is.",
-  back: "The lesson's step before this one.",
+  op: 'Runs one operation and returns its result. `site` is the client\'s site, or "route" for an external client located in the city `home`.',
+  promote: "Promotes this site to primary (manual failover).",
+  failback: "Fails back to this site, making it the primary again.",
+  rejoin: "Lets this site rejoin the cluster as a replica.",
+  resolve: "Resolves a conflict manually: `value` replaces every version of the key that the site holds.",
+  configure: "Reconfigures the running cluster, with individual settings or a whole preset.",
+  traffic:
+    "Sets the background traffic: operations per second and the mix of reads and writes. A rate of 0 turns it off.",
+  phase: "Sets a label for the current activity, reported in the lab's state.",
+  freeze: "Freezes the class: every site rejects operations and background traffic stops.",
+  unfreeze: "Unfreezes the class.",
+  reset: "Clears all data and faults. Students stay connected.",
+  lock: "Stops new students from joining.",
+  unlock: "Lets new students join again.",
+  kick: "Removes the student from this city and frees the seat.",
+  repair: "Clears every link, clock and disk fault, resumes paused sites and restarts crashed ones.",
+  addBots: "Adds cities that are run by bots on the server.",
+  next: "Advances the lesson to its next step.",
+  back: "Returns to the lesson's previous step.",
   takeaway: "Shows the act's takeaway in place of its result, or the result again.",
-  skip: "Past the rest of a lesson's act.",
-  act: "To a step of any act of the lesson, its first where none is named.",
-  choose: "The merge function that the class runs, where it has written one: `code` is its text.",
-  stop: "The lesson's clock stands still: nothing breaks or heals by itself.",
-  go: "The lesson's clock goes on.",
+  skip: "Skips the rest of the current act.",
+  act: "Jumps to a step of any act (by default, its first step).",
+  choose: "Selects which of the students' merge functions the class runs. `code` is its source.",
+  stop: "Pauses the lesson timer, so no faults are injected or healed automatically.",
+  go: "Resumes the lesson timer.",
 };
 
 function meaningOf(verb: CommandVerb["do"]): string {
@@ -62,7 +63,7 @@ export function verbTable(): string {
       .map(([name, field]) => `${code(required.includes(name) ? name : `${name}?`)}${valuesOf(field)}`)
       .join(", "),
   ]);
-  return table(["Verb", "What it does", "Fields"], rows);
+  return table(["Verb", "Description", "Fields"], rows);
 }
 
 /** The choices that there are, the one that is meant first where nobody says. */

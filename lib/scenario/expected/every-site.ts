@@ -26,8 +26,8 @@ function eachAlone(lost: Likely, why: Reasons): Kind["expects"] {
   };
 }
 
-const turned = "Its people are led to the next site; the others notice nothing.";
-const goesOn = "Every site goes on by itself, the one alone too, and shows what it knows.";
+const turned = "The site's clients fail over to the next site. Other clients are unaffected.";
+const goesOn = "Every site keeps serving from its local data, even when isolated.";
 
 /** Systems in which every site takes writes. */
 export const writers: readonly Kind[] = [
@@ -42,24 +42,24 @@ export const writers: readonly Kind[] = [
     ],
     conflicts: true,
     expects: eachAlone("yes", {
-      calm: "A count is one value: of two votes at once in two cities one is kept, and nobody is told.",
+      calm: "The count is a single value, so one of two concurrent votes in different cities is silently lost.",
       crash: turned,
       freeze: turned,
-      "cut off": `${goesOn} At the repair one side's count replaces the other's.`,
-      split: `${goesOn} At the repair one side's count replaces the other's.`,
-      "lost link": "The two hear of each other through the others.",
+      "cut off": `${goesOn} When the partition heals, one side's count overwrites the other's.`,
+      split: `${goesOn} When the partition heals, one side's count overwrites the other's.`,
+      "lost link": "The two sites exchange updates through the other sites.",
     }),
   },
   {
     presets: ["yjs", "redis-active-active", "antidote-bounded-counter"],
     conflicts: false,
     expects: eachAlone("no", {
-      calm: "Counters add up: every vote counts, and each city sees it a moment later.",
+      calm: "Counters merge by addition, so every vote counts and reaches each city after a short lag.",
       crash: turned,
       freeze: turned,
-      "cut off": `${goesOn} At the repair every vote counts.`,
-      split: `${goesOn} At the repair every vote counts.`,
-      "lost link": "The two hear of each other through the others.",
+      "cut off": `${goesOn} When the partition heals, every vote is counted.`,
+      split: `${goesOn} When the partition heals, every vote is counted.`,
+      "lost link": "The two sites exchange updates through the other sites.",
     }),
   },
   {
@@ -69,27 +69,27 @@ export const writers: readonly Kind[] = [
     expects: {
       calm: {
         ...{ served: all, downS: none, worstS: none, lost: "no", stale: "perhaps" },
-        why: "A majority orders every vote. Another site shows it a moment later.",
+        why: "A majority orders every vote. Other sites apply it after a short lag.",
       },
       crash: {
         ...{ served: all, downS: [2.5, 8], worstS: [2.5, 8.5], lost: "no", stale: "perhaps" },
-        why: "The others hold their votes until they have agreed who is left.",
+        why: "Writes on the other sites block until they agree on the new membership.",
       },
       freeze: {
         ...{ served: [4, 5], downS: [2.5, 8], worstS: [2.5, 22], lost: "no", stale: "perhaps" },
-        why: "As a crash. When it wakes up it was expelled, and joins again.",
+        why: "Same as a crash. On resuming, the site finds that it was expelled, and rejoins.",
       },
       "cut off": {
         ...{ served: [4, 4], downS: [2.5, 8], worstS: throughout, lost: "no", stale: "perhaps" },
-        why: "The four go on as the primary component. The one alone serves nobody.",
+        why: "The other four continue as the primary component. The isolated site rejects all requests.",
       },
       split: {
         ...{ served: [3, 3], downS: [2.5, 8], worstS: throughout, lost: "no", stale: "perhaps" },
-        why: "Three of five are the primary component; the two serve nobody.",
+        why: "Three of the five form the primary component. The other two reject all requests.",
       },
       "lost link": {
         ...{ served: [4, 5], downS: hardly, worstS: [0, 18], lost: "no", stale: "perhaps" },
-        why: "The component stays. Whoever finds its own site outside of it turns to the next, if its driver does.",
+        why: "The primary component survives. Clients whose site drops out of it fail over to the next site, if their driver supports that.",
       },
     },
   },
@@ -100,27 +100,27 @@ export const writers: readonly Kind[] = [
     expects: {
       calm: {
         ...{ served: all, downS: none, worstS: none, lost: "no", stale: "perhaps" },
-        why: "A majority orders every vote. Another member shows it a moment later.",
+        why: "A majority orders every vote. Other members apply it after a short lag.",
       },
       crash: {
         ...{ served: all, downS: [4, 14], worstS: [4, 14.5], lost: "no", stale: "perhaps" },
-        why: "Commits wait until the silent member is expelled.",
+        why: "Commits block until the unresponsive member is expelled.",
       },
       freeze: {
         ...{ served: [4, 5], downS: [4, 14], worstS: [4, 22], lost: "no", stale: "perhaps" },
-        why: "As a crash. When it wakes up it was expelled, and joins again.",
+        why: "Same as a crash. On resuming, the site finds that it was expelled, and rejoins.",
       },
       "cut off": {
         ...{ served: [4, 4], downS: [4, 14], worstS: throughout, lost: "no", stale: "perhaps" },
-        why: "The four expel it and go on. The one alone keeps its people waiting.",
+        why: "The other four expel the isolated member and continue. Its own clients block.",
       },
       split: {
         ...{ served: [3, 3], downS: [4, 14], worstS: throughout, lost: "no", stale: "perhaps" },
-        why: "Three of five go on; the two keep their people waiting.",
+        why: "Three of the five continue. Clients of the other two block.",
       },
       "lost link": {
         ...{ served: [4, 5], downS: hardly, worstS: [0, 18], lost: "no", stale: "perhaps" },
-        why: "The group stays as it is, since most members hear each other.",
+        why: "Membership does not change, because a majority can still communicate.",
       },
     },
   },
@@ -130,27 +130,27 @@ export const writers: readonly Kind[] = [
     expects: {
       calm: {
         ...{ served: all, downS: none, worstS: none, lost: "yes", stale: "perhaps" },
-        why: "A count is read and written whole: of two votes at once one is kept, by the later stamp.",
+        why: "The count is updated by read-modify-write, so only the later of two concurrent votes survives.",
       },
       crash: {
         ...{ served: all, downS: hardly, worstS: noticedS, lost: "yes", stale: "perhaps" },
-        why: "Two of the three replicas near by are enough.",
+        why: "Two of the three local replicas form a quorum.",
       },
       freeze: {
         ...{ served: [4, 5], downS: hardly, worstS: [0, 18], lost: "yes", stale: "perhaps" },
-        why: "Two of three are enough, once drivers ask another coordinator.",
+        why: "Two of the three replicas form a quorum, once drivers switch to another coordinating node.",
       },
       "cut off": {
         ...{ served: [4, 4], downS: hardly, worstS: throughout, lost: "yes", stale: "perhaps" },
-        why: "One replica of three is no local quorum.",
+        why: "One replica out of three is not a local quorum.",
       },
       split: {
         ...{ served: [4, 5], downS: hardly, worstS: [0, 18], lost: "yes", stale: "perhaps" },
-        why: "Both sides have a local quorum of one data centre. Whoever is apart from his own must ask the other.",
+        why: "Each side has a local quorum in one data centre. Clients cut off from their own data centre must use the other.",
       },
       "lost link": {
         ...{ served: all, downS: hardly, worstS: noticedS, lost: "yes", stale: "perhaps" },
-        why: "A third replica answers.",
+        why: "The third replica responds.",
       },
     },
   },
@@ -160,27 +160,27 @@ export const writers: readonly Kind[] = [
     expects: {
       calm: {
         ...{ served: all, downS: none, worstS: none, lost: "yes", stale: "perhaps" },
-        why: "A count is read and written whole: of two votes at once one is kept, by stamp or by the application's resolver.",
+        why: "The count is updated by read-modify-write, so only one of two concurrent votes survives, chosen by timestamp or by the application's resolver.",
       },
       crash: {
         ...{ served: all, downS: hardly, worstS: noticedS, lost: "yes", stale: "perhaps" },
-        why: "Other replicas answer.",
+        why: "The other replicas respond.",
       },
       freeze: {
         ...{ served: [4, 5], downS: hardly, worstS: [0, 18], lost: "yes", stale: "perhaps" },
-        why: "Other replicas answer, once clients ask another node.",
+        why: "The other replicas respond, once clients switch to another node.",
       },
       "cut off": {
         ...{ served: [4, 5], downS: hardly, worstS: [0, 18], lost: "yes", stale: "perhaps" },
-        why: "Riak's node stands in for all others. Cassandra's answers alone only if it is one of the three that have the key.",
+        why: "An isolated Riak node acts as the fallback for all the others. An isolated Cassandra node can respond only if it is one of the key's three replicas.",
       },
       split: {
         ...{ served: [4, 5], downS: hardly, worstS: [0, 18], lost: "yes", stale: "perhaps" },
-        why: "Both sides go on, with replicas or with stand-ins.",
+        why: "Both sides stay available, using replicas or fallback nodes.",
       },
       "lost link": {
         ...{ served: all, downS: hardly, worstS: noticedS, lost: "yes", stale: "perhaps" },
-        why: "Other replicas answer.",
+        why: "The other replicas respond.",
       },
     },
   },

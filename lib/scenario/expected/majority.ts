@@ -10,12 +10,12 @@ export const hardly: Range = [0, 4];
 /** Everybody's votes go to one place, and everybody looks there. */
 export const calm: Expectation = {
   ...{ served: all, downS: none, worstS: none, lost: "no", stale: "no" },
-  why: "One site takes every vote and answers every look.",
+  why: "One site handles every write and every read.",
 };
 /** The leader stays, and whoever cannot reach it has no other. */
 export const linkToLeader: Expectation = {
   ...{ served: [4, 4], downS: hardly, worstS: throughout, lost: "no", stale: "perhaps" },
-  why: "The leader leads on. The people at the other end of the lost link must reach it themselves, and cannot.",
+  why: "There is no failover. Clients at the far end of the failed link need a direct connection to the first site, and no longer have one.",
 };
 
 /** One to two time-outs, or one round more. */
@@ -30,15 +30,15 @@ function majority(downS: Range, elected: string): Kind["expects"] {
     crash: { ...{ served: all, downS, worstS: downS, lost: "no", stale: "perhaps" }, why: elected },
     freeze: {
       ...{ served: all, downS, worstS: downS, lost: "no", stale: "perhaps" },
-      why: "The others cannot tell it from a crash. When it wakes up, it follows.",
+      why: "The other sites cannot distinguish a pause from a crash. On resuming, the old leader becomes a follower.",
     },
     "cut off": {
       ...{ served: [4, 4], downS, worstS: throughout, lost: "no", stale: "perhaps" },
-      why: "The four elect a leader. The one alone is no majority, and saves nothing for its own people.",
+      why: "The other four elect a leader. The isolated site has no majority, so its clients cannot write.",
     },
     split: {
       ...{ served: [3, 3], downS, worstS: throughout, lost: "no", stale: "perhaps" },
-      why: "Three of five go on, with a new leader. The two wait for the repair.",
+      why: "Three of the five elect a new leader and continue. The other two wait for the partition to heal.",
     },
     "lost link": linkToLeader,
   };
@@ -53,11 +53,11 @@ export const majorities: readonly Kind[] = [
     expects: {
       ...majority(
         electionS,
-        "The others miss its heartbeats, and elect a leader after one to two time-outs.",
+        "The followers stop receiving heartbeats and elect a leader after one to two election timeouts.",
       ),
       "lost link": {
         ...{ served: [4, 5], downS: hardly, worstS: [0, 5], lost: "no", stale: "perhaps" },
-        why: "The leader leads on. Clients know every member: who asks the one that it cannot reach asks the next.",
+        why: "The leader stays in place. Clients know every member, and try the next one if a request cannot get through.",
       },
     },
   },
@@ -68,15 +68,15 @@ export const majorities: readonly Kind[] = [
     expects: {
       ...majority(
         electionS,
-        "The others miss its heartbeats and elect a leader. Until then they serve nobody.",
+        "The followers stop receiving heartbeats and elect a leader. They serve no requests until then.",
       ),
       calm: {
         ...{ ...calm, stale: "perhaps" },
-        why: "A majority agrees on every vote. Another server shows it a moment later.",
+        why: "A majority commits every vote. Other servers apply it after a short lag.",
       },
       "lost link": {
         ...{ served: [4, 5], downS: hardly, worstS: [0, 18], lost: "no", stale: "perhaps" },
-        why: "The leader leads on. The server that cannot hear it closes its connections, and its clients try the next.",
+        why: "The leader stays in place. The server that cannot reach it closes its connections, and its clients try the next server.",
       },
     },
   },
@@ -87,23 +87,23 @@ export const majorities: readonly Kind[] = [
     expects: {
       ...majority(
         slowElectionS,
-        "The others miss its heartbeats and elect a leader. Until then they show what they have.",
+        "The followers stop receiving heartbeats and elect a leader. They serve stale reads in the meantime.",
       ),
       calm: {
         ...{ ...calm, stale: "perhaps" },
-        why: "A majority agrees on every vote. Another server shows it a moment later.",
+        why: "A majority commits every vote. Other servers apply it after a short lag.",
       },
       "cut off": {
         ...{ served: [3, 4], downS: slowElectionS, worstS: throughout, lost: "no", stale: "perhaps" },
-        why: "The four elect a leader. Who asks the one alone first waits a second more.",
+        why: "The other four elect a leader. Clients that try the isolated server first wait an extra second.",
       },
       split: {
         ...{ served: [2, 3], downS: slowElectionS, worstS: throughout, lost: "no", stale: "perhaps" },
-        why: "Three of five go on, with a new leader. Who asks a server of the other side first waits a second more.",
+        why: "Three of the five elect a new leader and continue. Clients that first try a server on the other side wait an extra second.",
       },
       "lost link": {
         ...{ served: [3, 5], downS: hardly, worstS: [0, 5], lost: "no", stale: "perhaps" },
-        why: "The leader leads on. The server that cannot hear it shows what is old; for a write its clients turn to the next.",
+        why: "The leader stays in place. The server that cannot reach it serves stale reads, and its clients send writes to the next server.",
       },
     },
   },
@@ -111,7 +111,10 @@ export const majorities: readonly Kind[] = [
     presets: ["mongodb-replica-set"],
     conflicts: false,
     isElected: true,
-    expects: majority(electionS, "The others elect a primary after electionTimeoutMillis; drivers find it."),
+    expects: majority(
+      electionS,
+      "The other members elect a primary after electionTimeoutMillis, and drivers discover it.",
+    ),
   },
   {
     presets: ["mysql-group-replication"],
@@ -119,7 +122,7 @@ export const majorities: readonly Kind[] = [
     isElected: true,
     expects: majority(
       slowElectionS,
-      "A silent member is suspected, and expelled as long again afterwards; then the others choose.",
+      "An unresponsive member is suspected, then expelled after a second timeout of the same length. The others then elect a primary.",
     ),
   },
 ];

@@ -10,19 +10,19 @@ function pair(downS: Range, takenOver: string): Kind["expects"] {
     crash: { ...{ served: all, downS, worstS: downS, lost: "no", stale: "no" }, why: takenOver },
     freeze: {
       ...{ served: all, downS, worstS: downS, lost: "no", stale: "no" },
-      why: "As a crash: whoever wakes up without its lease, or was switched off, saves nothing.",
+      why: "Same as a crash: a primary that has lost its lease or been powered off acknowledges no writes.",
     },
     "cut off": {
       ...{ served: [4, 4], downS, worstS: longS, lost: "no", stale: "perhaps" },
-      why: "Alone it cannot copy, so it saves nothing, and nothing is lost when the standby takes over.",
+      why: "The isolated primary cannot replicate, so it acknowledges no writes, and nothing is lost when the standby is promoted.",
     },
     split: {
       ...{ served: [0, 2], downS: [9, longS[1]], worstS: longS, lost: "no", stale: "perhaps" },
-      why: "The only copy that surely has everything is cut off with the leader: the three may not promote anybody.",
+      why: "The only synchronous standby is on the primary's side, so none of the other three can safely be promoted.",
     },
     "lost link": {
       ...{ served: [4, 4], downS: [1.5, 7], worstS: throughout, lost: "no", stale: "perhaps" },
-      why: "The link was the one to the standby: commits wait until that is given up.",
+      why: "The failed link led to the synchronous standby, so commits block until that standby is dropped.",
     },
   };
 }
@@ -36,19 +36,19 @@ export const leaders: readonly Kind[] = [
       calm,
       crash: {
         ...{ served: all, downS: leaseS, worstS: leaseS, lost: "perhaps", stale: "perhaps" },
-        why: "Its key runs out (ttl), then a replica takes over, without what had not been shipped.",
+        why: "The leader key expires (ttl) and a replica is promoted, without any writes that had not yet been replicated.",
       },
       freeze: {
         ...{ served: all, downS: leaseS, worstS: leaseS, lost: "perhaps", stale: "perhaps" },
-        why: "As a crash. A watchdog keeps it from saving anything when it wakes up.",
+        why: "Same as a crash. A watchdog stops the old primary from acknowledging writes when it resumes.",
       },
       "cut off": {
         ...{ served: [4, 4], downS: [0, 4.5], worstS: [9, 16], lost: "yes", stale: "perhaps" },
-        why: "It saves for its own people until its key runs out. Those votes are on no other site, and are lost.",
+        why: "The primary acknowledges local writes until its leader key expires. Those votes were never replicated and are lost.",
       },
       split: {
         ...{ served: [3, 3], downS: [0, 4.5], worstS: [9, 16], lost: "yes", stale: "perhaps" },
-        why: "The key is with the three, where a new leader follows. What the two saved until then is lost.",
+        why: "The leader key is stored on the majority side, where a new primary is promoted. Writes acknowledged on the minority side are lost.",
       },
       "lost link": linkToLeader,
     },
@@ -58,7 +58,7 @@ export const leaders: readonly Kind[] = [
     conflicts: false,
     expects: pair(
       leaseS,
-      "The standby has every saved vote and takes over once the leader's time has run out.",
+      "The standby has every acknowledged vote and is promoted after the failure timeout.",
     ),
   },
   {
@@ -67,7 +67,7 @@ export const leaders: readonly Kind[] = [
     // Typically 60 to 120 s.
     expects: pair(
       [3.5, 11],
-      "The standby has every saved vote. The provider must notice, promote it and change the name, which clients may have cached.",
+      "The standby has every acknowledged vote. AWS must detect the failure, promote it and update the DNS record, which clients may have cached.",
     ),
   },
   {
@@ -77,19 +77,19 @@ export const leaders: readonly Kind[] = [
       calm,
       crash: {
         ...{ served: all, downS: [1.5, 5.5], worstS: [1.5, 5.5], lost: "no", stale: "no" },
-        why: "Some replica has every saved vote, and those that answer prove which.",
+        why: "At least one replica has every acknowledged vote, and comparing the reachable replicas shows which.",
       },
       freeze: {
         ...{ served: all, downS: [1.5, 5.5], worstS: [1.5, 5.5], lost: "no", stale: "no" },
-        why: "As a crash.",
+        why: "Same as a crash.",
       },
       "cut off": {
         ...{ served: [4, 4], downS: [1.5, 5.5], worstS: throughout, lost: "no", stale: "perhaps" },
-        why: "Alone it reaches no replica, and saves nothing. One of the four takes over.",
+        why: "The isolated primary cannot reach a replica, so it acknowledges no writes. One of the other four is promoted.",
       },
       split: {
         ...{ served: [0, 3], downS: [1.5, 18], worstS: throughout, lost: "no", stale: "perhaps" },
-        why: "Who needs two copies of every vote saves nothing among two, and the three go on. Who needs one may have it among the two: then nobody may take over.",
+        why: "If commits need two replicas, the minority cannot commit and the majority takes over. If they need only one, the minority may still commit, so failover is unsafe.",
       },
       "lost link": linkToLeader,
     },
@@ -101,19 +101,19 @@ export const leaders: readonly Kind[] = [
       calm,
       crash: {
         ...{ served: [0, 0], downS: throughout, worstS: throughout, lost: "no", stale: "no" },
-        why: "There is no other. Its disk is kept, and with it every vote.",
+        why: "There is no replica to fail over to. The disk survives, so no votes are lost.",
       },
       freeze: {
         ...{ served: [0, 0], downS: throughout, worstS: throughout, lost: "no", stale: "no" },
-        why: "There is no other.",
+        why: "There is no replica to fail over to.",
       },
       "cut off": {
         ...{ served: [1, 1], downS: [0, 5], worstS: throughout, lost: "no", stale: "no" },
-        why: "It asks nobody for leave, and goes on for its own people alone.",
+        why: "The server needs no lease or quorum, so it keeps serving its local clients.",
       },
       split: {
         ...{ served: [2, 2], downS: [0, 4.5], worstS: throughout, lost: "no", stale: "no" },
-        why: "It goes on for whoever is on its side.",
+        why: "The server keeps serving clients on its side of the partition.",
       },
       "lost link": linkToLeader,
     },
@@ -126,19 +126,19 @@ export const leaders: readonly Kind[] = [
       calm,
       crash: {
         ...{ served: all, downS: [2.5, 7], worstS: [2.5, 7.5], lost: "perhaps", stale: "perhaps" },
-        why: "Two monitors agree and promote a replica, mostly within 7 s. If both ask for votes at once, neither gets them, and the next try comes after failover-timeout. The old master comes back as a master, and what it then saves is thrown away.",
+        why: "Two Sentinels agree and promote a replica, usually within 7 s. If both request votes at once, the election is split and is retried after failover-timeout. The old primary restarts as a primary, and any writes it then accepts are discarded.",
       },
       freeze: {
         ...{ served: all, downS: [2.5, 7], worstS: [2.5, 7.5], lost: "perhaps", stale: "perhaps" },
-        why: "As a crash. It wakes up as a master, until a monitor converts it.",
+        why: "Same as a crash. It resumes as a primary until a Sentinel demotes it.",
       },
       "cut off": {
         ...{ served: [1, 5], downS: [0, 5], worstS: [2.5, 18], lost: "yes", stale: "perhaps" },
-        why: "Nothing stops the old master: its own people go on, and all their votes are thrown away in the end.",
+        why: "The old primary is not fenced. Its local clients keep writing, and all of those votes are eventually discarded.",
       },
       split: {
         ...{ served: [2, 2], downS: [0, 4.5], worstS: throughout, lost: "no", stale: "perhaps" },
-        why: "Two of the three monitors are with the master, so nobody replaces it, and the three cities wait.",
+        why: "Two of the three Sentinels are on the primary's side, so there is no failover and the other three cities must wait.",
       },
       "lost link": linkToLeader,
     },
@@ -150,19 +150,19 @@ export const leaders: readonly Kind[] = [
       calm,
       crash: {
         ...{ served: all, downS: [2, 6.5], worstS: [2, 7], lost: "perhaps", stale: "perhaps" },
-        why: "Its replicas have lost it too, so it is dead. The proxy needs some checks to believe the next.",
+        why: "The replicas have also lost the primary, so it is declared dead. The proxy needs several health checks to switch to the new one.",
       },
       freeze: {
         ...{ served: all, downS: [2, 6.5], worstS: [2, 7], lost: "perhaps", stale: "perhaps" },
-        why: "As a crash. Nothing stops it when it wakes up.",
+        why: "Same as a crash, and the old primary is not fenced when it resumes.",
       },
       "cut off": {
         ...{ served: all, downS: [1.5, 6.5], worstS: [2, 7], lost: "yes", stale: "perhaps" },
-        why: "It waits for a replica, then silently goes on alone: its own people's votes are lost.",
+        why: "The primary waits for a replica, then silently falls back to asynchronous replication. Its local clients' votes are lost.",
       },
       split: {
         ...{ served: all, downS: hardly, worstS: [2, 7], lost: "yes", stale: "perhaps" },
-        why: "Both sides have a primary that a replica confirms, and one side's votes are lost.",
+        why: "Each side has a primary and a replica to acknowledge its writes (split brain). One side's votes are lost.",
       },
       "lost link": linkToLeader,
     },
@@ -174,23 +174,23 @@ export const leaders: readonly Kind[] = [
       calm,
       crash: {
         ...{ served: all, downS: leaseS, worstS: leaseS, lost: "no", stale: "no" },
-        why: "Every secondary in step has every saved vote. The cluster lets one take over.",
+        why: "Every synchronised secondary has every acknowledged vote, and the cluster promotes one.",
       },
       freeze: {
         ...{ served: all, downS: leaseS, worstS: leaseS, lost: "no", stale: "no" },
-        why: "As a crash. When it wakes up its lease has run out, so it refuses.",
+        why: "Same as a crash. The primary's lease has expired when it resumes, so it rejects requests.",
       },
       "cut off": {
         ...{ served: [4, 4], downS: leaseS, worstS: throughout, lost: "no", stale: "no" },
-        why: "Alone it cannot copy, and the cluster has lost it: its database goes offline. One of the four takes over.",
+        why: "The isolated primary cannot replicate or reach the cluster, so its database goes offline. One of the other four is promoted.",
       },
       split: {
         ...{ served: [3, 3], downS: leaseS, worstS: throughout, lost: "no", stale: "no" },
-        why: "Most votes of the cluster are with the three, and so are secondaries in step. The two are offline.",
+        why: "The side with three sites has the cluster quorum and synchronised secondaries. The other two go offline.",
       },
       "lost link": {
         ...{ served: [4, 4], downS: [1.5, 7], worstS: throughout, lost: "no", stale: "no" },
-        why: "Commits wait for the secondary behind the lost link until it is given up (SESSION_TIMEOUT).",
+        why: "Commits wait for the unreachable secondary until it times out (SESSION_TIMEOUT).",
       },
     },
   },
@@ -202,19 +202,19 @@ export const leaders: readonly Kind[] = [
       calm,
       crash: {
         ...{ served: all, downS: [2.5, 7], worstS: [2.5, 7.5], lost: "perhaps", stale: "perhaps" },
-        why: "Most of the others must miss it, and then vote for a replica, which may lack the last votes.",
+        why: "A majority of primaries must detect the failure and elect a replica, which may be missing the latest votes.",
       },
       freeze: {
         ...{ served: all, downS: [2.5, 7], worstS: [2.5, 7.5], lost: "perhaps", stale: "perhaps" },
-        why: "As a crash. When it wakes up it has heard nobody for too long, and stops.",
+        why: "Same as a crash. On resuming, the primary has been out of contact for too long and stops serving.",
       },
       "cut off": {
         ...{ served: [4, 4], downS: [0, 5], worstS: [9, 16], lost: "yes", stale: "perhaps" },
-        why: "It saves for its own people until cluster-node-timeout. Those votes are on no other site, and are lost.",
+        why: "The primary acknowledges local writes until cluster-node-timeout. Those votes were never replicated and are lost.",
       },
       split: {
         ...{ served: [2, 2], downS: hardly, worstS: throughout, lost: "no", stale: "perhaps" },
-        why: "Not the copies decide, but where most primaries are: two of three are with the leader, so it stays.",
+        why: "Only shard primaries vote on failover. Two of the three are on this primary's side, so it keeps its role.",
       },
       "lost link": linkToLeader,
     },
@@ -226,23 +226,23 @@ export const leaders: readonly Kind[] = [
       calm,
       crash: {
         ...{ served: all, downS: [1.5, 5.5], worstS: [1.5, 5.5], lost: "no", stale: "perhaps" },
-        why: "Every copy in sync has every saved vote. The controller lets one lead after the session time-out.",
+        why: "Every in-sync replica has every acknowledged vote. The controller makes one the leader after the session timeout.",
       },
       freeze: {
         ...{ served: all, downS: [1.5, 5.5], worstS: [1.5, 5.5], lost: "no", stale: "perhaps" },
-        why: "As a crash. When it wakes up nobody copies from it any more, so it can save nothing.",
+        why: "Same as a crash. When the old leader resumes, no replica fetches from it, so it cannot acknowledge writes.",
       },
       "cut off": {
         ...{ served: [4, 4], downS: [1.5, 5.5], worstS: throughout, lost: "no", stale: "perhaps" },
-        why: "With acks=all it waits for copies that it cannot reach, and may not drop them from the list.",
+        why: "With acks=all, the leader waits for unreachable replicas and cannot remove them from the ISR.",
       },
       split: {
         ...{ served: [3, 3], downS: [1.5, 5.5], worstS: throughout, lost: "no", stale: "perhaps" },
-        why: "The controller and three copies in sync are on one side, where one leads. The two save nothing.",
+        why: "The controller and three in-sync replicas are on one side, which gets a new leader. The other two cannot acknowledge writes.",
       },
       "lost link": {
         ...{ served: [4, 4], downS: [1.5, 7], worstS: throughout, lost: "no", stale: "perhaps" },
-        why: "Votes wait until the silent copy is dropped from the list (replica.lag.time.max.ms).",
+        why: "Writes block until the unreachable replica is removed from the ISR (replica.lag.time.max.ms).",
       },
     },
   },
@@ -253,23 +253,23 @@ export const leaders: readonly Kind[] = [
       calm,
       crash: {
         ...{ served: all, downS: [2, 5], worstS: [2, 5.5], lost: "perhaps", stale: "perhaps" },
-        why: "After three missed advertisements the next one takes the address, whatever its data is like.",
+        why: "After three missed advertisements, the next server takes over the virtual IP, however stale its data is.",
       },
       freeze: {
         ...{ served: all, downS: [2, 5], worstS: [2, 5.5], lost: "yes", stale: "perhaps" },
-        why: "It wakes up with the higher priority, takes the address back, and the others throw away what they saved.",
+        why: "The old primary resumes with the higher priority and reclaims the virtual IP. The others discard the writes they accepted.",
       },
       "cut off": {
         ...{ served: all, downS: hardly, worstS: [2, 5.5], lost: "yes", stale: "perhaps" },
-        why: "Both hold the address. One side's votes are thrown away.",
+        why: "Two servers hold the virtual IP (split brain). One side's votes are discarded.",
       },
       split: {
         ...{ served: all, downS: hardly, worstS: [2, 5.5], lost: "yes", stale: "perhaps" },
-        why: "Both sides hold the address. One side's votes are thrown away.",
+        why: "Both sides hold the virtual IP (split brain). One side's votes are discarded.",
       },
       "lost link": {
         ...{ served: all, downS: hardly, worstS: [0, 5.5], lost: "yes", stale: "perhaps" },
-        why: "The second hears no advertisement and takes the address, though nothing is down: split brain.",
+        why: "The second server receives no advertisements and takes the virtual IP although no server is down: split brain.",
       },
     },
   },

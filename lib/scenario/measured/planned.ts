@@ -9,7 +9,7 @@ const noWatchdog: PlannedRun["setting"] = { name: "watchdog.mode off", cluster: 
 const silentSource: Differences = {
   wait: {
     inLab: 1.7,
-    why: "Here a replica leaves its source at once. In MariaDB, STOP SLAVE first tries for two seconds to reach the source that is silent.",
+    why: "Here a replica disconnects from its source immediately. In MariaDB, STOP SLAVE first spends two seconds trying to reach the unresponsive source.",
   },
 };
 
@@ -33,7 +33,7 @@ export const plannedSystems: readonly PlannedSystem[] = [
         differs: {
           lost: {
             inLab: 12,
-            why: "Here a primary that wakes up looks at its lease within a second. Patroni does so within half a second: none was lost this time, three in each of two other runs.",
+            why: "Here a resumed primary checks its lease within a second; Patroni checks within half a second. Patroni lost no writes in this run, and three in each of two other runs.",
           },
         },
       },
@@ -50,7 +50,7 @@ export const plannedSystems: readonly PlannedSystem[] = [
         differs: {
           wait: {
             inLab: 1,
-            why: "Here the other replica follows the new primary at once. The real one waits until a standby has connected again.",
+            why: "Here the other replica follows the new primary immediately. The real primary has to wait for a standby to reconnect.",
           },
         },
       },
@@ -87,7 +87,7 @@ export const plannedSystems: readonly PlannedSystem[] = [
           ...silentSource,
           lost: {
             inLab: 0,
-            why: "Here a primary that wakes up is told at once whom to follow. The real one saves alone until the script has found it, a second later.",
+            why: "Here a resumed primary is demoted immediately. The real one acknowledges writes alone until the failover script finds it a second later.",
           },
         },
       },
@@ -106,7 +106,7 @@ export const plannedSystems: readonly PlannedSystem[] = [
         differs: {
           lost: {
             inLab: 1,
-            why: "Here the first has copied what it missed before it takes the address again. Redis lets whoever asks for a copy wait 5 s (repl-diskless-sync-delay), and keepalived does not wait for Redis.",
+            why: "Here the first server catches up before reclaiming the virtual IP. Redis delays a full sync by 5 s (repl-diskless-sync-delay), and keepalived does not wait for Redis.",
           },
         },
       },

@@ -23,7 +23,7 @@ export const consensus: readonly Preset[] = [
     title: "etcd, Raft",
     plainly: "etcd, Raft consensus",
     paragraph:
-      "Every write is agreed on by a majority before it is answered, and a majority elects the leader, so nothing acknowledged is ever lost and there are never two leaders that can both be obeyed. The price is a round trip to the nearest majority for every write, and that the smaller side of a partition stands still.",
+      "A majority elects the leader and must store each write before it is acknowledged. Acknowledged writes are never lost, and two leaders can never both commit. In return, every write costs a round trip to the nearest majority, and the minority side of a network partition is unavailable.",
     sites: 3,
     cluster: {
       mode: "consensus",
@@ -33,8 +33,8 @@ export const consensus: readonly Preset[] = [
     driver: { route: "round-robin" },
     clients: {
       real: [
-        "Every member is an address, each request goes to the next (round_robin), and a member passes it on to the leader.",
-        "What was surely not carried out is sent again after 25 ms, up to 100 times; a write that may have been is not.",
+        "The client spreads requests across all members (round_robin), and each member forwards them to the leader.",
+        "A request that definitely did not execute is retried after 25 ms, up to 100 times. A write that may have executed is not retried.",
       ],
       sources: [{ of: "etcd", version: "3.8.0-alpha", pages: "client/v3/options.go, retry.go" }],
     },
@@ -43,14 +43,14 @@ export const consensus: readonly Preset[] = [
       {
         name: "election-timeout",
         real: "1000 ms",
-        classroom: "detector.timeoutMs 3000, then as much again at random",
+        classroom: "detector.timeoutMs 3000, randomised up to twice that",
       },
       { name: "pre-vote", real: "true", classroom: "raft.preVote true" },
       { name: "CheckQuorum", real: "on", classroom: "raft.checkQuorum true" },
       {
         name: "request without a leader",
-        real: "held for 5 s and two election time-outs, 7 s as delivered; etcdctl gives up after 5 s",
-        classroom: "writeAt forward: the same; reject refuses at once",
+        real: "held for 5 s plus two election timeouts (7 s by default); etcdctl times out after 5 s",
+        classroom: "writeAt forward: the same; writeAt reject fails immediately",
       },
       { name: "linearizable reads", real: "ReadIndex", classroom: "raft.reads read-index" },
       {
@@ -60,9 +60,9 @@ export const consensus: readonly Preset[] = [
       },
     ],
     leavesOut: [
-      "Changes of membership and leases of keys.",
-      "A learner refuses its clients all but serializable reads; here (raft.voters) it passes their requests on.",
-      "Leader transfer before a planned shutdown.",
+      "Membership changes and key leases are not modelled.",
+      "An etcd learner rejects everything except serializable reads; here a learner (see raft.voters) forwards requests.",
+      "Leadership transfer before a planned shutdown is not modelled.",
     ],
     sources: [
       { of: "etcd", version: "3.6", pages: "tuning, API guarantees, changelog" },
@@ -75,7 +75,7 @@ export const consensus: readonly Preset[] = [
     title: "CockroachDB (YugabyteDB, TiDB)",
     plainly: "CockroachDB, Raft with leases",
     paragraph:
-      "Every node takes requests, and one of them decides: the leaseholder of a range, which answers a write once a majority has it, and a read by its lease, without asking anybody. When it dies the others elect the next one, which does not begin before the old lease has ended. So nothing acknowledged is lost, and a read is the latest as long as clocks run evenly. The side without a majority gets no answer.",
+      "Any node accepts requests and forwards them to the range's leaseholder. The leaseholder acknowledges a write once a majority has it, and serves reads locally under its lease. If it fails, the others elect a successor, which waits for the old lease to expire. No acknowledged write is lost, and reads are up to date as long as clock drift is bounded. Requests on the minority side of a network partition time out.",
     sites: 3,
     cluster: {
       mode: "consensus",
@@ -85,48 +85,48 @@ export const consensus: readonly Preset[] = [
     driver: { route: "round-robin" },
     clients: {
       real: [
-        "Any node will do: a load balancer shares clients out, and leaves a node alone that says it is not ready (/health?ready=1).",
-        "A lost connection during COMMIT is ambiguous (40003); the application must look what became of it.",
+        "Clients can use any node. A load balancer distributes them and skips nodes that report not ready (/health?ready=1).",
+        "A connection lost during COMMIT gives an ambiguous result (40003), so the application must check whether the transaction committed.",
       ],
       sources: [{ of: "CockroachDB", version: "26.3", pages: "common errors, production checklist" }],
     },
     realParameters: [
       {
-        name: "election time-out",
-        real: "2 s, then up to as much again at random; YugabyteDB 3 s, TiKV 10 s",
-        classroom: "detector.timeoutMs 3000, then as much again at random",
+        name: "election timeout",
+        real: "2 s, randomised up to twice that; YugabyteDB 3 s, TiKV 10 s",
+        classroom: "detector.timeoutMs 3000, randomised up to twice that",
       },
       {
-        name: "lease of the one who answers",
+        name: "lease duration",
         real: "6 s; YugabyteDB 2 s, TiKV at most 9 s",
         classroom: "raft.reads lease, 3 s",
       },
       {
         name: "request without a majority",
-        real: "held for up to 60 s, then refused (kv.replica_circuit_breaker.slow_replication_threshold)",
-        classroom: "writeAt forward: held until the client gives up",
+        real: "held for up to 60 s, then rejected (kv.replica_circuit_breaker.slow_replication_threshold)",
+        classroom: "writeAt forward: held until the client times out",
       },
       {
-        name: "an answered write",
-        real: "on the disks of a majority; YugabyteDB in their memory (durable_wal_write false)",
-        classroom: "on the disks of a majority",
+        name: "acknowledged write",
+        real: "on disk on a majority; in YugabyteDB, in memory on a majority (durable_wal_write false)",
+        classroom: "on disk on a majority",
       },
       {
         name: "--max-offset",
-        real: "500 ms: a node whose clock is off by more stops itself; TiDB takes its time from one server",
-        classroom: "clocks decide nothing here",
+        real: "500 ms: a node with a larger clock offset shuts down; TiDB gets its timestamps from one server",
+        classroom: "clock offsets have no effect here",
       },
       {
         name: "non-voting replicas",
-        real: "one in each further region, for reads of the past",
-        classroom: "raft.voters: the first so many cities vote, the others learn",
+        real: "one in each additional region, for historical reads",
+        classroom: "raft.voters: that many cities are voters, starting from the first; the rest are learners",
       },
     ],
     leavesOut: [
-      "One range is shown; a database has many, each with a leaseholder of its own.",
-      "Follower reads (AS OF SYSTEM TIME, at least 4.2 s ago), which go on in a cut and show the past.",
-      "Transactions over several rows, and those that the server asks an application to repeat (40001).",
-      "Ranges that are copied elsewhere when a node has been away for 5 minutes.",
+      "The lab models one range. A real database has many, each with its own leaseholder.",
+      "Follower reads (AS OF SYSTEM TIME, at least 4.2 s ago), which return historical data and keep working during a partition, are not modelled.",
+      "Multi-row transactions and transaction retry errors (40001) are not modelled.",
+      "Re-replication of ranges after a node has been down for 5 minutes is not modelled.",
     ],
     sources: [
       { of: "CockroachDB", version: "26.3", pages: "replication layer, follower reads, common errors" },
@@ -136,19 +136,22 @@ export const consensus: readonly Preset[] = [
     documented: [
       {
         ...{ fault: "crash", inside: "refused", world: "saved" },
-        text: "The others elect the next leaseholder within seconds, and any other node leads there.",
+        text: "The other nodes elect a new leaseholder within seconds, and any of them can forward requests to it.",
         sources: cockroachReplication,
       },
       {
         ...{ fault: "isolate", inside: "no answer", world: "saved" },
-        text: "Its clients hang until the circuit breaker trips after 60 s; the others lead on.",
+        text: "Requests to the isolated node hang until the circuit breaker trips after 60 s. The other nodes keep serving.",
         sources: cockroachReplication,
       },
       {
         ...{ fault: "alone", inside: "no answer", world: "no answer" },
-        text: "One of three is no majority: requests hang, and are refused after 60 s.",
+        text: "One node out of three is not a majority, so requests hang and are rejected after 60 s.",
         sources: cockroachReplication,
-        inLab: { world: "refused", why: "Here a client of the world is led to nobody while nobody leads." },
+        inLab: {
+          world: "refused",
+          why: "Here external clients cannot be routed anywhere while there is no leader.",
+        },
       },
     ],
   },
@@ -157,7 +160,7 @@ export const consensus: readonly Preset[] = [
     title: "MongoDB replica set",
     plainly: "MongoDB",
     paragraph:
-      "An elected primary takes all writes and answers when a majority has them. Reads at the primary are answered from its own data without asking the others, so a primary that has been replaced and does not know it yet can answer with the past. It steps down once it has heard no majority for a while.",
+      "An elected primary accepts all writes and acknowledges them once a majority has them. It serves reads from local data without checking with the other members, so a primary that has unknowingly been replaced can return stale data. A primary steps down when it has not heard from a majority within the election timeout.",
     sites: 3,
     cluster: {
       mode: "consensus",
@@ -167,8 +170,8 @@ export const consensus: readonly Preset[] = [
     },
     clients: {
       real: [
-        "Drivers ask every member every 10 s who is primary, and every 0.5 s once one is missed.",
-        "A write waits up to 30 s for a primary, and is tried once more by itself (retryWrites).",
+        "Drivers poll every member every 10 s to find the primary, and every 0.5 s while there is none.",
+        "A write waits up to 30 s for a primary and is automatically retried once (retryWrites).",
       ],
       sources: [
         {
@@ -183,21 +186,21 @@ export const consensus: readonly Preset[] = [
       { name: "settings.heartbeatIntervalMillis", real: "2000", classroom: "detector.heartbeatMs 500" },
       {
         name: "writeConcern",
-        real: "majority since 5.0, 1 before, and still with some arbiters",
-        classroom: "a majority, always",
+        real: "majority since 5.0; 1 in earlier versions and in some deployments with arbiters",
+        classroom: "always majority",
       },
       {
         name: "readConcern",
-        real: "local, at the primary",
-        classroom: "raft.reads lease; read-index stands for linearizable",
+        real: "local, on the primary",
+        classroom: "raft.reads lease; read-index models linearizable",
       },
       { name: "median time to a new primary", real: "at most 12 s", classroom: "3 to 6 s" },
     ],
     leavesOut: [
-      "Writes with a lower concern (w: 1), which a failover may roll back: here a member shows only what a majority has, and has nothing to roll back. postgres-async shows such a loss.",
-      "Arbiters, which vote and hold nothing. With two members that hold data and one arbiter the default is w: 1, so a failover may lose writes.",
-      "Priorities, hidden and delayed members, chained replication and catch-up.",
-      "A driver looks for a primary for 30 s; here for as long as its client waits, and one without a home is refused while nobody leads.",
+      "Lower write concerns (w: 1), whose writes a failover may roll back, are not modelled. Here members expose only majority-committed data, so there is nothing to roll back. Use postgres-async to see that kind of loss.",
+      "Arbiters, which vote but hold no data, are not modelled. With two data-bearing members and one arbiter, the default is w: 1, so a failover may lose writes.",
+      "Priorities, hidden and delayed members, chained replication and catch-up are not modelled.",
+      "A real driver looks for a primary for 30 s. Here it looks until the client times out, and requests from a client with no home city are rejected while there is no primary.",
     ],
     sources: [
       { of: "MongoDB", version: "8.3", pages: "replica set elections" },
@@ -206,17 +209,17 @@ export const consensus: readonly Preset[] = [
     documented: [
       {
         ...{ fault: "crash", inside: "refused", world: "saved" },
-        text: "The others elect a primary after electionTimeoutMillis, and drivers find it.",
+        text: "The other members elect a primary after electionTimeoutMillis, and drivers discover it.",
         sources: mongoElections,
       },
       {
         ...{ fault: "isolate", inside: "refused", world: "saved" },
-        text: "A primary that hears no majority for that long steps down: not primary (10107).",
+        text: "A primary that cannot reach a majority for electionTimeoutMillis steps down: not primary (10107).",
         sources: mongoElections,
       },
       {
         ...{ fault: "alone", inside: "refused", world: "refused" },
-        text: "One of three is no majority, so it steps down and serves reads only.",
+        text: "One member out of three is not a majority, so it steps down and serves only reads.",
         sources: mongoElections,
       },
     ],
@@ -226,7 +229,7 @@ export const consensus: readonly Preset[] = [
     title: "MySQL Group Replication, single primary",
     plainly: "MySQL, Group Replication",
     paragraph:
-      "The members of a group agree on the order of all transactions; one of them takes the writes. A member that is silent for five seconds is suspected and, after as long again, expelled, and the others choose the next primary. A minority blocks: its clients wait until it can hear the others.",
+      "The group agrees on a total order of transactions, and a single primary accepts writes. A member that does not respond for five seconds is suspected, and is expelled five seconds later. If it was the primary, the others elect a new one. A minority blocks: its clients wait until it can reach the rest of the group.",
     sites: 3,
     cluster: {
       mode: "consensus",
@@ -237,34 +240,34 @@ export const consensus: readonly Preset[] = [
     },
     clients: {
       real: [
-        "MySQL Router asks the group every 0.5 s who is primary, and gives a server 1 s to accept a connection.",
+        "MySQL Router polls the group every 0.5 s to find the primary, and has a connect timeout of 1 s.",
       ],
       sources: [{ of: "MySQL Router", version: "8.0.12", pages: "cache_api.cc, routing.cc" }],
     },
     realParameters: [
-      { name: "detection of silence", real: "5 s", classroom: "3 s of detector.timeoutMs 5000" },
+      { name: "failure detection period", real: "5 s", classroom: "3 s of detector.timeoutMs 5000" },
       {
         name: "group_replication_member_expel_timeout",
         real: "5 s",
-        classroom: "the other 2 s of detector.timeoutMs",
+        classroom: "the remaining 2 s of detector.timeoutMs",
       },
       {
         name: "group_replication_consistency",
-        real: "BEFORE_ON_PRIMARY_FAILOVER since 8.4, EVENTUAL before: reads at the others may be old under both",
-        classroom: "readFrom: local; primary is the safe choice",
+        real: "BEFORE_ON_PRIMARY_FAILOVER since 8.4, EVENTUAL before; both allow stale reads on secondaries",
+        classroom: "readFrom: local; choose primary to avoid stale reads",
       },
-      { name: "super_read_only on the others", real: "ON", classroom: "writeAt: reject" },
+      { name: "super_read_only on secondaries", real: "ON", classroom: "writeAt: reject" },
       {
         name: "group_replication_unreachable_majority_timeout",
-        real: "0: a minority keeps its writes waiting without end",
-        classroom: "raft.checkQuorum false: the same; true refuses them after detector.timeoutMs",
+        real: "0: writes on a minority block indefinitely",
+        classroom: "raft.checkQuorum false: the same; true rejects them after detector.timeoutMs",
       },
       { name: "group_replication_member_weight", real: "50", classroom: "equal" },
     ],
     leavesOut: [
-      "Group Replication orders by a variant of Paxos; here Raft does. What clients can observe is the same.",
-      "An expelled member leaves the group and must rejoin; here it stays a member and is asked for again.",
-      "A group that has lost its majority to crashes stays blocked when they are back, until an administrator names its members anew (group_replication_force_members); here it goes on by itself.",
+      "Group Replication orders transactions with a Paxos variant; the lab uses Raft. Clients observe the same behaviour.",
+      "An expelled member leaves the group and must rejoin; here it remains a member and the others keep trying to reach it.",
+      "A group that loses its majority to crashes stays blocked after the members restart, until an administrator forces a new membership (group_replication_force_members). Here it recovers automatically.",
     ],
     sources: [
       {
@@ -277,17 +280,17 @@ export const consensus: readonly Preset[] = [
     documented: [
       {
         ...{ fault: "crash", inside: "refused", world: "saved" },
-        text: "The member is expelled 10 s after its last word, and the others choose a primary.",
+        text: "The member is expelled 10 s after its last message, and the others elect a primary.",
         sources: mysqlFailures,
       },
       {
         ...{ fault: "isolate", inside: "no answer", world: "saved" },
-        text: "A minority keeps its writes waiting. Back in reach it is told that it was expelled, and rolls them back (3101).",
+        text: "Writes on the minority side block. On reconnecting, the member learns that it was expelled and rolls them back (3101).",
         sources: mysqlFailures,
       },
       {
         ...{ fault: "alone", inside: "no answer", world: "no answer" },
-        text: "The group blocks, and stays blocked until an administrator names its members anew.",
+        text: "The group blocks until an administrator forces a new membership.",
         sources: [{ of: "MySQL worklog", version: "WL#9050", pages: "majority loss" }],
       },
     ],

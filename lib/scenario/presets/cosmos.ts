@@ -8,7 +8,7 @@ export const sessions: readonly Preset[] = [
     title: "Azure Cosmos DB, session consistency, multi-region writes",
     plainly: "Cosmos DB",
     paragraph:
-      "Every region accepts reads and writes. A client brings a session token along, the least that it has written and read: a region that does not have that yet makes it wait, so the client sees its own writes and never goes back in time, wherever it is served. Others may see less. Of two concurrent writes to one item the later wins, a deletion beats both, and a client that starts anew without its token has no guarantee.",
+      "Every region accepts reads and writes. Each client sends a session token that records what it has written and read, and a region that is behind the token makes it wait. This guarantees read-your-writes and monotonic reads in any region. Other clients may see stale data, and a client that restarts without its token has no guarantee. Concurrent writes to an item are resolved by last-write-wins, and a delete beats any concurrent write.",
     sites: 3,
     cluster: {
       ...{ mode: "active-active", merge: "lww", route: "latency" },
@@ -18,7 +18,7 @@ export const sessions: readonly Preset[] = [
     driver: { backAfterMs: 30_000 },
     clients: {
       real: [
-        "The SDK goes to the first of its preferred regions, and to the next when that does not answer.",
+        "The SDK uses its first preferred region and fails over to the next if that one does not respond.",
         "A region that failed is avoided for 5 minutes.",
       ],
       sources: [
@@ -34,18 +34,19 @@ export const sessions: readonly Preset[] = [
       },
       {
         name: "x-ms-session-token",
-        real: "per logical partition, in the client",
-        classroom: "a vector of writes, in the client's session",
+        real: "per logical partition, stored by the client",
+        classroom: "a version vector in the client's session",
       },
       {
-        name: "a region that lacks the token's writes",
-        real: "other replicas, then other regions, are tried",
-        classroom: "the client waits, at most one heartbeat, and is told STALE",
+        name: "region behind the session token",
+        real: "retried on other replicas, then in other regions",
+        classroom: "the client waits up to one heartbeat interval, then gets STALE",
       },
       {
         name: "conflictResolutionPolicy",
-        real: "LastWriterWins on _ts or a path of one's own",
-        classroom: "lww.order cosmos: deletion, then the later; who has seen a write never conflicts with it",
+        real: "LastWriterWins on _ts or a custom path",
+        classroom:
+          "lww.order cosmos: deletes win, then the later write; a write never conflicts with one it has seen",
       },
       { name: "custom policy, conflicts feed", real: "a merge procedure", classroom: "merge rule app" },
       {
@@ -55,18 +56,22 @@ export const sessions: readonly Preset[] = [
       },
       {
         name: "deleted items",
-        real: "how long they are remembered is not public",
+        real: "tombstone retention is not published",
         classroom: "repair.tombstoneMs stable: until every site has seen the deletion",
       },
-      { name: "RPO", real: "under 15 min with several regions", classroom: "what a lost disk had not sent" },
+      {
+        name: "RPO",
+        real: "under 15 min with several regions",
+        classroom: "any writes not yet replicated when a disk is lost",
+      },
     ],
     leavesOut: [
-      "The four replicas within a region are left out: a region is one site.",
-      "Tokens per partition are left out: there is one partition, and the token covers all of it.",
-      "How Cosmos DB breaks a tie within one second of _ts is not public; the lab takes the later write.",
-      "Strong consistency needs a single write region, where a write waits for every region, or for most where some are slow: etcd-raft comes nearest.",
-      "Bounded staleness holds writes back while another region is too far behind: no preset does that.",
-      "Consistent prefix and eventual are this one without session.",
+      "The four replicas within a region are not modelled: each region is one site.",
+      "Per-partition tokens are not modelled: there is one partition, and one token covers it.",
+      "How Cosmos DB breaks ties within one second of _ts is not published; the lab keeps the later write.",
+      "Strong consistency requires a single write region, and each write waits for every region (or a majority, if some are slow). The closest preset is etcd-raft.",
+      "Bounded staleness throttles writes while another region lags too far behind. No preset models this.",
+      "For consistent prefix or eventual consistency, use this preset without its session guarantees.",
     ],
     sources: [
       {
@@ -83,7 +88,7 @@ export const sessions: readonly Preset[] = [
     ],
     documented: eachAlone(
       {
-        text: "With several write regions each takes writes by itself.",
+        text: "With multi-region writes, each region accepts writes independently.",
         sources: [
           {
             of: "Azure Cosmos DB",
@@ -94,7 +99,7 @@ export const sessions: readonly Preset[] = [
       },
       {
         world: "saved",
-        text: "The client library turns to the next of its preferred regions.",
+        text: "The SDK fails over to its next preferred region.",
         sources: [
           {
             of: "Azure Cosmos DB",

@@ -8,7 +8,7 @@ export const datatypes: readonly Preset[] = [
     title: "Redis Active-Active (CRDT databases)",
     plainly: "Redis, active-active",
     paragraph:
-      "Every site accepts reads and writes at once. Counters add up, sets and hashes keep whatever was added or changed elsewhere and remove only what the remover had seen, so nothing has to be settled. A plain string cannot be merged: of two concurrent ones a single value stays. A cut stops nobody, and a counter that must not fall below zero can fall below it.",
+      "Every site accepts reads and writes, and CRDTs merge them automatically. Counters add up. Sets and hashes keep concurrent additions and updates, and a removal affects only the elements it had seen. Plain strings cannot be merged, so only one of two concurrent values survives. All sites stay available during a network partition, but nothing stops a counter from going below zero.",
     sites: 3,
     cluster: {
       ...{ mode: "active-active", merge: "crdt", route: "latency" },
@@ -17,8 +17,8 @@ export const datatypes: readonly Preset[] = [
     driver: { backAfterMs: 12_000 },
     clients: {
       real: [
-        "Jedis can know several databases: it checks each every 5 s, and tries a command three times.",
-        "It goes back to the preferred one when a look every 120 s finds it well, and not in the first 60 s.",
+        "Jedis can be configured with several databases. It health-checks each every 5 s and tries a command three times.",
+        "It checks every 120 s whether it can fail back to the preferred database, after a grace period of 60 s.",
       ],
       sources: [
         {
@@ -34,26 +34,26 @@ export const datatypes: readonly Preset[] = [
       { name: "set, hash", real: "observed-remove, add or update wins", classroom: "types set and record" },
       {
         name: "string",
-        real: "last write wins by the OS time",
-        classroom: "type register: the higher Yjs client id, whichever is later",
+        real: "last-write-wins by the OS clock",
+        classroom: "type register: the higher Yjs client id wins, regardless of time",
       },
       { name: "causal consistency", real: "off by default", classroom: "off" },
       {
         name: "tombstones",
         real: "collected when every instance has observed them",
-        classroom: "the same for what the lab keeps; the Yjs document keeps the ids of what was deleted",
+        classroom: "the same for the lab's metadata; the Yjs document keeps the ids of deleted items",
       },
       {
         name: "replication backlog",
-        real: "a part of memory per database; a full resync beyond it",
-        classroom: "5 000 writes or 8 MB, a full copy beyond it",
+        real: "a share of each database's memory; full resync on overflow",
+        classroom: "5 000 writes or 8 MB; full resync on overflow",
       },
     ],
     leavesOut: [
-      "Strings are ordered by client id and not by the wall clock; merge rule lww shows what a clock does.",
-      "Sorted sets, lists, streams, JSON and expiry are left out.",
-      "Shards and the replicas within one instance are left out: an instance is one site.",
-      "Applications choose their instance by themselves in Redis; here the world's clients go to the fastest site.",
+      "Concurrent strings are ordered by client id rather than wall-clock time. Use merge rule lww to see the effect of clocks.",
+      "Sorted sets, lists, streams, JSON and expiry are not modelled.",
+      "Shards and replicas within an instance are not modelled: each instance is one site.",
+      "Redis applications choose their own instance; here external clients use the site with the lowest latency.",
     ],
     sources: [
       {
@@ -69,12 +69,12 @@ export const datatypes: readonly Preset[] = [
     ],
     documented: eachAlone(
       {
-        text: "Each instance takes writes, and their effects are merged when the others are back.",
+        text: "Each instance accepts writes, which are merged when the instances reconnect.",
         sources: [{ of: "Redis Software", version: "8.0", pages: "Active-Active databases" }],
       },
       {
         world: "refused",
-        text: "Nothing built in leads an application to another instance.",
+        text: "There is no built-in application failover to another instance.",
         sources: [
           {
             of: "Redis documentation",
@@ -91,34 +91,34 @@ export const datatypes: readonly Preset[] = [
     title: "AntidoteDB, bounded counter (counter_b)",
     plainly: "AntidoteDB, bounded counter",
     paragraph:
-      "A number that must not fall below zero, counted down at every site without asking anybody: each site holds rights to a share of it and may use up only those. A site that has run out asks the others, and whoever has some to spare passes them on; when nobody can, the operation is refused. So nothing is ever sold twice, and the rights of a dead site cannot be used until it is back.",
+      "A counter that never goes below zero, yet can be decremented at any site without coordination. Each site holds rights to a share of the total and can spend only those. A site that runs out requests spare rights from the others, and rejects the operation if it gets none. Stock is never oversold, but a failed site's rights cannot be used until it recovers.",
     sites: 3,
     cluster: { mode: "active-active", merge: "bounded", route: "local" },
     clients: {
       real: [
         "A client is connected to one data centre.",
-        "That one asks the others for rights every 0.1 s, and refuses meanwhile.",
+        "A data centre that is short of rights requests them from the others every 0.1 s, and rejects decrements in the meantime.",
       ],
       sources: [{ of: "AntidoteDB", version: "0.2.2", pages: "README, bcounter_mgr.erl, antidote.hrl" }],
     },
     realParameters: [
       { name: "data type", real: "antidote_crdt_counter_b", classroom: "operations increment and reserve" },
       {
-        name: "rights of an increment",
-        real: "the replica that increments",
+        name: "rights created by an increment",
+        real: "held by the incrementing replica",
         classroom: "split evenly among the members",
       },
       {
         name: "transfer",
-        real: "asked for in the background; the client tries again",
-        classroom: "asked for while the client waits, at most detector.heartbeatMs",
+        real: "requested in the background; the client retries",
+        classroom: "requested while the client waits, for up to detector.heartbeatMs",
       },
       { name: "decrement without rights", real: "error no_permissions", classroom: "RIGHTS_EXHAUSTED" },
     ],
     leavesOut: [
-      "Transactions and causal snapshots (Cure) are left out: one operation is one transaction.",
-      "Rights are split when they are made, where Antidote leaves them with whoever made them, so that a class sees both sides of a cut sell.",
-      "Bounds other than zero are left out.",
+      "Transactions and causal snapshots (Cure) are not modelled: each operation is one transaction.",
+      "AntidoteDB leaves new rights with the replica that created them. The lab splits them immediately, so that both sides of a partition can sell.",
+      "Bounds other than zero are not modelled.",
     ],
     sources: [
       {
@@ -131,7 +131,7 @@ export const datatypes: readonly Preset[] = [
     ],
     documented: eachAlone(
       {
-        text: "Each data centre goes on; of a bounded counter it can take no more than it has rights to (no_permissions).",
+        text: "Each data centre stays available, but can decrement a bounded counter only by the rights it holds (no_permissions).",
         sources: [{ of: "AntidoteDB", version: "0.2.2", pages: "README, bcounter_mgr.erl" }],
       },
       {

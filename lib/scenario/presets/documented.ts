@@ -37,5 +37,5 @@ export function eachAlone(
 /** Clients of the world turn to another site at once here, whatever they do there. */
 export const ledAway = {
   world: "saved",
-  why: "Here the world's clients turn to the nearest site that answers.",
+  why: "Here external clients fail over to the nearest site that responds.",
 } as const;

@@ -8,7 +8,7 @@ export const documents: readonly Preset[] = [
     title: "Apache CouchDB, continuous replication among all sites",
     plainly: "CouchDB",
     paragraph:
-      "Every site accepts writes, and an update must name the revision it was made upon: an outdated one is refused as a conflict at once. Replication refuses nothing, so concurrent updates at two sites become two branches of one document. All sites show the same winner, the branch of more edits, however old; the other stays hidden as a conflict until somebody settles it, and deleting the winner brings it back.",
+      "Every site accepts writes. An update must name the revision it is based on, and is rejected as a conflict if that revision is out of date. Replication never rejects a revision, so concurrent updates at two sites become two branches of the document's revision tree. All sites pick the same winner: the branch with more edits, regardless of age. The loser stays hidden as a conflict until it is resolved, and reappears if the winner is deleted.",
     sites: 3,
     cluster: {
       ...{ mode: "active-active", merge: "revision-tree", route: "local" },
@@ -16,46 +16,50 @@ export const documents: readonly Preset[] = [
     },
     clients: {
       real: [
-        "A client has one address. Behind the makers' HAProxy example: /_up every 5 s, 0.5 s to connect, 4 more tries at another node.",
+        "A client uses one address. The vendor's example HAProxy configuration checks /_up every 5 s, with a 0.5 s connect timeout and 4 retries on another node.",
       ],
       sources: [{ of: "Apache CouchDB", version: "3.5.2", pages: "rel/haproxy.cfg" }],
     },
     realParameters: [
       {
         name: "_rev",
-        real: "edits-MD5 of the revision",
+        real: "edit count and MD5 of the revision",
         classroom:
-          "edits and a hash of the value and its parent: equal edits at two sites become one revision, so two votes may count as one",
+          "edit count and a hash of the value and its parent: identical edits at two sites become one revision, so two votes may count as one",
       },
       {
         name: "409 Conflict",
-        real: "a PUT whose _rev is no leaf",
-        classroom: "REVISION_CONFLICT: the session has not read the revision shown",
+        real: "a PUT whose _rev is not a leaf",
+        classroom: "REVISION_CONFLICT: the session has not read the winning revision",
       },
       {
         name: "winner",
         real: "not deleted, most edits, greatest hash",
         classroom: "the same",
       },
-      { name: "?conflicts=true", real: "lists the losers", classroom: "the conflicts of a key on the seat" },
+      {
+        name: "?conflicts=true",
+        real: "lists the losing revisions",
+        classroom: "a key's conflicts are listed on the student's page",
+      },
       { name: "revs_limit", real: "1000", classroom: "only the leaves are kept" },
       {
         name: "replication",
-        real: "continuous, each way",
-        classroom: "at once, and every second what is missing",
+        real: "continuous, bidirectional",
+        classroom: "immediate, with anti-entropy every second",
       },
       {
         name: "tombstones",
-        real: "a deleted revision stays until somebody purges it",
-        classroom: "repair.tombstoneMs keep: it stays",
+        real: "a deleted revision is kept until it is purged",
+        classroom: "repair.tombstoneMs keep: never purged",
       },
     ],
     leavesOut: [
-      "The cluster within one site (q shards, n copies, read and write quorums) is left out: a site is one node.",
-      "Attachments, views, filters and validation functions are left out.",
-      "A client without any revision edits the one shown, as if it had asked for it first; CouchDB refuses it.",
-      "What a document was before its leaves is not kept, so an old body cannot be fetched.",
-      "A replication that has failed for some seconds is stopped, and begun again after pauses that double; here it goes on as soon as the other site is heard.",
+      "Clustering within a site (q shards, n replicas, read and write quorums) is not modelled: each site is one node.",
+      "Attachments, views, filters and validation functions are not modelled.",
+      "Here an update without a revision edits the winning revision, as if the client had fetched it first; CouchDB rejects it.",
+      "Only leaf revisions are kept, so older document bodies cannot be fetched.",
+      "CouchDB stops a replication job that has failed for several seconds and restarts it with exponential backoff. Here replication resumes as soon as the other site is reachable.",
     ],
     sources: [
       {
@@ -67,7 +71,7 @@ export const documents: readonly Preset[] = [
     ],
     documented: eachAlone(
       {
-        text: "Each server takes writes; replication goes on when the other is back, after pauses that double.",
+        text: "Each server accepts writes. Replication retries with exponential backoff and resumes once the peer is back.",
         sources: [
           { of: "Apache CouchDB", version: "3.5.2", pages: "replicator database" },
           { of: "PouchDB", version: "9.0.0", pages: "run on 2026-12-22 (tests/sim/pouchdb.test.ts)" },
@@ -75,7 +79,7 @@ export const documents: readonly Preset[] = [
       },
       {
         world: "refused",
-        text: "A client of a server that is gone must be given the address of another.",
+        text: "Clients of a failed server must be given another server's address.",
         sources: [{ of: "Apache CouchDB", version: "3.5.2", pages: "replication" }],
         inLab: ledAway,
       },
@@ -83,10 +87,10 @@ export const documents: readonly Preset[] = [
   },
   {
     name: "couchbase-xdcr",
-    title: "Couchbase XDCR, both ways, by sequence number",
+    title: "Couchbase XDCR, bidirectional, by sequence number",
     plainly: "Couchbase",
     paragraph:
-      "Every site accepts reads and writes and streams its changes to the others. Each document counts its updates, and of two versions the one with more updates wins, whichever is later; only between equal numbers a clock decides. So a site that edits often beats one that edited last, a fast clock does little harm, and the loser disappears without an error.",
+      "Every site accepts reads and writes and streams its changes to the others. Each document counts its updates. In a conflict, the version with more updates wins, and timestamps only break ties. The most frequent writer therefore beats the most recent one, and clock skew does little harm. The losing version is discarded without an error.",
     sites: 3,
     cluster: {
       ...{ mode: "active-active", merge: "lww", route: "local" },
@@ -95,8 +99,8 @@ export const documents: readonly Preset[] = [
     },
     clients: {
       real: [
-        "An operation is tried again until it is served, for 2.5 s at most (BestEffortRetryStrategy).",
-        "An SDK knows one cluster: an application must be pointed at the other.",
+        "An operation is retried for up to 2.5 s (BestEffortRetryStrategy).",
+        "The SDK connects to one cluster, so the application must be repointed to use the other.",
       ],
       sources: [{ of: "Couchbase Java SDK", version: "3.5", pages: "client settings" }],
     },
@@ -107,20 +111,20 @@ export const documents: readonly Preset[] = [
         real: "sequence number, CAS, expiration, flags",
         classroom: "number of updates, wall clock, site",
       },
-      { name: "CAS", real: "hybrid logical clock", classroom: "wall clock of the site, which can be skewed" },
+      { name: "CAS", real: "hybrid logical clock", classroom: "the site's wall clock, which can be skewed" },
       { name: "unit", real: "the document", classroom: "the key" },
       {
         name: "metadata purge interval",
-        real: "3 days: a cluster cut off for longer may bring deleted documents back",
+        real: "3 days: a cluster that is isolated for longer may resurrect deleted documents",
         classroom: "repair.tombstoneMs 30 s",
       },
       { name: "acknowledgement", real: "the local cluster", classroom: "the local site's journal" },
     ],
     leavesOut: [
-      "The other policy, by time stamp, is merge rule lww-hlc here.",
-      "Optimistic replication of small documents, filters and cross-cluster versioning are left out.",
-      "The replicas and durability levels within one cluster are left out: a site is one node.",
-      "A stream that broke is begun again after failureRestartInterval (seconds); here it goes on as soon as the other site is heard.",
+      "For the alternative timestamp-based policy, use merge rule lww-hlc.",
+      "Optimistic replication of small documents, filters and cross-cluster versioning are not modelled.",
+      "Replicas and durability levels within a cluster are not modelled: each site is one node.",
+      "XDCR restarts a broken stream after failureRestartInterval (seconds); here it resumes as soon as the other site is reachable.",
     ],
     sources: [
       { of: "Couchbase Server", version: "7.6", pages: "XDCR conflict resolution" },
@@ -129,7 +133,7 @@ export const documents: readonly Preset[] = [
     ],
     documented: eachAlone(
       {
-        text: "Each cluster serves its own applications, and replicates again when the other is back.",
+        text: "Each cluster serves its own applications, and replication resumes when the clusters reconnect.",
         sources: [
           {
             of: "Couchbase documentation",
@@ -140,7 +144,7 @@ export const documents: readonly Preset[] = [
       },
       {
         world: "refused",
-        text: "An application of a cluster that is gone must be pointed at another.",
+        text: "Applications that use a failed cluster must be repointed to another.",
         sources: [
           {
             of: "Couchbase documentation",
@@ -157,7 +161,7 @@ export const documents: readonly Preset[] = [
     title: "Active Directory, domain controllers at several sites",
     plainly: "Active Directory",
     paragraph:
-      "Every domain controller accepts changes, and they travel on afterwards. Each attribute of an object has its own stamp: a version that counts its changes, the time in whole seconds and the server it was made at, compared in this order. Two administrators who change two attributes do not conflict; of two who change the same one the more often changed wins, then the later second, and nobody is told.",
+      "Every domain controller accepts changes and replicates them asynchronously. Each attribute has its own stamp: a version number, a timestamp in whole seconds and the originating server, compared in that order. Changes to different attributes do not conflict. If two administrators change the same attribute, the higher version wins, then the later timestamp, and neither is notified.",
     sites: 3,
     cluster: {
       ...{ mode: "active-active", merge: "lww", route: "local" },
@@ -166,7 +170,7 @@ export const documents: readonly Preset[] = [
     },
     clients: {
       real: [
-        "The locator finds the controllers of its own site by name, asks who answers, and remembers it. It looks again when that one fails.",
+        "The locator looks up the domain controllers in the client's site by name, pings them and caches one that responds. It searches again if that one fails.",
       ],
       sources: [
         {
@@ -179,8 +183,8 @@ export const documents: readonly Preset[] = [
     realParameters: [
       {
         name: "msDS-ReplAttributeMetaData: dwVersion",
-        real: "+1 a change",
-        classroom: "updates behind a write",
+        real: "+1 per change",
+        classroom: "number of updates in a write's history",
       },
       {
         name: "ftimeLastOriginatingChange",
@@ -195,26 +199,26 @@ export const documents: readonly Preset[] = [
       {
         name: "replication within a site",
         real: "change notification after 15 s",
-        classroom: "at once",
+        classroom: "immediate",
       },
       {
         name: "replication between sites",
-        real: "every 180 minutes (least 15)",
-        classroom: "at once, and every 5 s what is missing",
+        real: "every 180 minutes (minimum 15)",
+        classroom: "immediate, with anti-entropy every 5 s",
       },
       {
         name: "tombstoneLifetime",
-        real: "180 days; a controller away for longer has lingering objects",
+        real: "180 days; a controller that is offline for longer has lingering objects",
         classroom: "repair.tombstoneMs 60 s",
       },
     ],
     leavesOut: [
-      "Operations roles (FSMO) that a single server holds, such as the PDC emulator and the RID pool, are left out.",
-      "Objects of one name made at two servers both stay there, one of them renamed; here a key is one key.",
-      "Linked values, group membership and the up-to-dateness vector by server are left out.",
-      "Strict replication consistency, which stops replication with a controller that has lingering objects, is left out: here they come back.",
-      "Changes travel at once here; a cut or a slow link shows what a schedule does.",
-      "A controller that is put back from an old copy of its disk (USN rollback) is isolated; here a lost disk is filled from the others.",
+      "Single-master operations roles (FSMO), such as the PDC emulator and the RID pool, are not modelled.",
+      "If two servers create objects with the same name, Active Directory keeps both and renames one; here they are the same key.",
+      "Linked values, group membership and the per-server up-to-dateness vector are not modelled.",
+      "Strict replication consistency, which blocks replication from a controller with lingering objects, is not modelled: here those objects reappear.",
+      "Changes replicate immediately here. Use a partition or a slow link to imitate a replication schedule.",
+      "A controller restored from an old disk image (USN rollback) is quarantined; here a site that loses its disk is rebuilt from the others.",
     ],
     sources: [
       {
@@ -231,7 +235,7 @@ export const documents: readonly Preset[] = [
     ],
     documented: eachAlone(
       {
-        text: "Updates are not blocked while other replicas cannot be reached.",
+        text: "Updates are accepted even when other replicas are unreachable.",
         sources: [
           {
             of: "Microsoft Learn",
@@ -243,7 +247,7 @@ export const documents: readonly Preset[] = [
       },
       {
         world: "saved",
-        text: "Clients look for another domain controller by themselves.",
+        text: "Clients automatically locate another domain controller.",
         sources: [
           {
             of: "Microsoft Learn",

@@ -13,13 +13,13 @@ export const certifying: readonly Preset[] = [
     title: "Galera Cluster (MariaDB, Percona XtraDB)",
     plainly: "Galera, certification",
     paragraph:
-      "Every site accepts writes and executes them at once upon its own data; at the commit the write set goes to all, in one order. There it is certified: if another write set has changed the row meanwhile, this one is rolled back and its client gets a deadlock error at COMMIT, so of two concurrent writes of one row the first wins. That covers what is written, and not what its client has read before: whoever reads, reckons and writes can still undo what came between. A site without a majority leaves the primary component and serves nobody. A read at another site may be a moment behind.",
+      "Every site executes writes locally. At commit, the write set is broadcast in a total order and certified: if another write set has changed the same row in the meantime, the transaction is rolled back with a deadlock error at COMMIT. The first committer wins. Certification covers writes but not earlier reads, so a read-modify-write can still lose an update. A site without a majority leaves the primary component and rejects all requests. Reads on other sites may be slightly stale.",
     sites: 3,
     cluster: { mode: "active-active", merge: "certify", route: "local" },
     driver: { backAfterMs: 6_000 },
     clients: {
       real: [
-        "MariaDB Connector/J knows several hosts, turns to the next when one fails, and makes up to 120 tries while all are down.",
+        "MariaDB Connector/J takes a list of hosts and fails over to the next one. It makes up to 120 attempts while all are down.",
       ],
       sources: [
         { of: "MariaDB Connector/J", version: "3.5.9", pages: "MultiPrimaryClient.java, Configuration.java" },
@@ -28,8 +28,8 @@ export const certifying: readonly Preset[] = [
     realParameters: [
       {
         name: "certification",
-        real: "each node, by row keys and seqno",
-        classroom: "by key, where the log is ordered",
+        real: "on each node, by row keys and seqno",
+        classroom: "by key, on the site that orders the log",
       },
       { name: "evs.keepalive_period", real: "1 s", classroom: "detector.heartbeatMs 1 s" },
       { name: "evs.suspect_timeout", real: "5 s", classroom: "detector.timeoutMs 3 s" },
@@ -41,8 +41,9 @@ export const certifying: readonly Preset[] = [
       },
       {
         name: "wsrep_retry_autocommit",
-        real: "1: a single statement is tried again by the server",
-        classroom: "increments, reservations and sets; the other writes are transactions",
+        real: "1: the server retries an autocommit statement",
+        classroom:
+          "increments, reservations and set operations are retried; other writes are treated as transactions",
       },
       { name: "wsrep_sync_wait", real: "0: reads do not wait", classroom: "reads are local" },
       { name: "deadlock at COMMIT", real: "error 1213, SQLSTATE 40001", classroom: "CERTIFICATION_FAILED" },
@@ -51,14 +52,18 @@ export const certifying: readonly Preset[] = [
         real: "16 queued (older releases), then flow control",
         classroom: "no flow control",
       },
-      { name: "state transfer", real: "IST from gcache, else SST", classroom: "the log, else a full copy" },
+      {
+        name: "state transfer",
+        real: "IST from gcache, otherwise SST",
+        classroom: "from the log, otherwise a full snapshot",
+      },
     ],
     leavesOut: [
-      "MariaDB Galera Cluster 12.1.2 lost committed transactions when nodes crashed in quick succession, since its recommended settings do not flush before they answer, and a few by crashes and cuts; here a committed write is on a majority’s disks.",
-      "Transactions of several rows are left out: one operation is one write set.",
-      "Galera's group communication has no leader; here a site that a majority elects orders the writes, and its loss costs one election.",
-      "Members that leave in good order shrink Galera's component; here a majority is of all members, always.",
-      "Flow control, parallel apply and weights are left out.",
+      "MariaDB Galera Cluster 12.1.2 lost committed transactions when nodes crashed in quick succession, because its recommended settings do not flush before acknowledging. It also lost a few under crashes and partitions. Here a committed write is on disk on a majority.",
+      "Multi-row transactions are not modelled: each operation is one write set.",
+      "Galera's group communication is leaderless. Here an elected leader orders the writes, so losing it costs one election.",
+      "Galera's primary component shrinks when a member leaves gracefully; here a quorum is always a majority of all members.",
+      "Flow control, parallel apply and weights are not modelled.",
     ],
     sources: [
       {
@@ -71,16 +76,16 @@ export const certifying: readonly Preset[] = [
         readIn: "December 2026",
         pages: "wsrep_provider_options, wsrep_sync_wait; Galera Cluster, known limitations",
       },
-      { of: "MariaDB Galera Cluster", version: "12.1.2", pages: "Jepsen’s report of March 2026" },
+      { of: "MariaDB Galera Cluster", version: "12.1.2", pages: "Jepsen report, March 2026" },
       { of: "Pedone", version: "1999", pages: "The Database State Machine and Group Communication Issues" },
     ],
   },
   {
     name: "mysql-group-replication-multi",
-    title: "MySQL Group Replication, several primaries",
+    title: "MySQL Group Replication, multi-primary",
     plainly: "MySQL, multi-primary",
     paragraph:
-      "Every member takes writes. At COMMIT the rows that a transaction has changed are sent to all, in one order, and of two that changed one row the first in that order wins; the other is rolled back at its client. So nobody overwrites what he has not seen, and nothing acknowledged is lost. A member without a majority refuses nobody: its writes wait until it hears the others.",
+      "Every member accepts writes. At COMMIT, a transaction's changed rows are broadcast in a total order. If two transactions changed the same row, the first wins and the second is rolled back. No transaction overwrites a change it has not seen, and no acknowledged write is lost. A member without a majority does not reject writes: they block until it can reach the group.",
     sites: 3,
     cluster: {
       ...{ mode: "active-active", merge: "certify", route: "local" },
@@ -89,38 +94,36 @@ export const certifying: readonly Preset[] = [
     },
     driver: { backAfterMs: 6_000 },
     clients: {
-      real: [
-        "MySQL Router shares writers out among all members that the group counts as online, and asks the group every 0.5 s.",
-      ],
+      real: ["MySQL Router balances writes across all online members and polls the group every 0.5 s."],
       sources: [{ of: "MySQL Router", version: "8.0.12", pages: "cache_api.cc, routing.cc" }],
     },
     realParameters: [
       {
         name: "group_replication_single_primary_mode",
-        real: "ON; here OFF",
-        classroom: "every site writes; the preset mysql-group-replication has one primary",
+        real: "ON by default; OFF for this preset",
+        classroom: "every site accepts writes; the mysql-group-replication preset has a single primary",
       },
       {
         name: "group_replication_unreachable_majority_timeout",
-        real: "0: a minority keeps its writes waiting without end",
-        classroom: "raft.checkQuorum false: the same; true refuses them, as Galera does",
+        real: "0: writes on a minority block indefinitely",
+        classroom: "raft.checkQuorum false: the same; true rejects them, as Galera does",
       },
       {
         name: "group_replication_member_expel_timeout",
-        real: "5 s, after 5 s of silence",
+        real: "5 s, after a 5 s detection period",
         classroom: "detector.timeoutMs 5000 for both",
       },
       {
         name: "group_replication_enforce_update_everywhere_checks",
-        real: "refuses SERIALIZABLE and cascading foreign keys",
-        classroom: "one operation is one transaction",
+        real: "rejects SERIALIZABLE and cascading foreign keys",
+        classroom: "each operation is one transaction",
       },
       { name: "conflict at COMMIT", real: "error 3101, rolled back", classroom: "CERTIFICATION_FAILED" },
     ],
     leavesOut: [
-      "An increment that meets another one is tried again by its site; MySQL rolls it back, and the application must repeat it.",
-      "Group Replication orders by a variant of Paxos; here a site that a majority elects orders the writes, and its loss costs one election.",
-      "An expelled member leaves the group and must rejoin; here it stays a member and is asked for again.",
+      "Here a site retries a conflicting increment; MySQL rolls it back and leaves the retry to the application.",
+      "Group Replication orders transactions with a Paxos variant. Here an elected leader orders them, so losing it costs one election.",
+      "An expelled member leaves the group and must rejoin; here it remains a member and the others keep trying to reach it.",
     ],
     sources: [
       {
@@ -133,12 +136,12 @@ export const certifying: readonly Preset[] = [
     documented: [
       {
         ...{ fault: "isolate", inside: "no answer", world: "saved" },
-        text: "A minority keeps its writes waiting. Back in reach it is told that it was expelled, and rolls them back (3101).",
+        text: "Writes on the minority side block. On reconnecting, the member learns that it was expelled and rolls them back (3101).",
         sources: mysqlFailures,
       },
       {
         ...{ fault: "alone", inside: "no answer", world: "no answer" },
-        text: "The group blocks, and stays blocked until an administrator names its members anew.",
+        text: "The group blocks until an administrator forces a new membership.",
         sources: mysqlFailures,
       },
     ],

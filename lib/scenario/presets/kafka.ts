@@ -13,7 +13,7 @@ export const replicatedLogs: readonly Preset[] = [
     title: "Apache Kafka, acks=all",
     plainly: "Kafka, acks=all",
     paragraph:
-      "One broker leads a partition, and answers a record once every copy that is in sync has it: all of them, not a majority. A copy that falls behind is dropped from that list, so writes go on, if need be with the leader alone. Only a copy of the list may succeed the leader. With the default minimum of one, a saved record may be in one place; with a minimum of two such a write is refused instead.",
+      "One broker leads each partition and acknowledges a record once every in-sync replica (ISR) has it, rather than just a majority. A lagging replica is removed from the ISR so that writes can continue, on the leader alone if necessary. Only an in-sync replica can become leader. With the default min.insync.replicas of one, an acknowledged record may exist on a single broker; with two, that write is rejected instead.",
     sites: 3,
     cluster: {
       mode: "active-passive",
@@ -28,8 +28,8 @@ export const replicatedLogs: readonly Preset[] = [
     driver: { attemptMs: 3000, attempts: 100, longestPauseMs: 1000 },
     clients: {
       real: [
-        "A producer asks any broker that it knows who leads, and again after an error or a lost connection.",
-        "It sends a record again by itself: an answer is awaited for 30 s, pauses grow from 0.1 s to 1 s, and after 120 s it gives up (delivery.timeout.ms).",
+        "A producer asks any known broker for the current leader, and refreshes this metadata after an error or a lost connection.",
+        "It retries automatically, with a 30 s request timeout and backoff from 0.1 s to 1 s, and gives up after 120 s (delivery.timeout.ms).",
       ],
       sources: [{ of: "Apache Kafka", version: "4.1", pages: "producer configuration" }],
     },
@@ -37,50 +37,51 @@ export const replicatedLogs: readonly Preset[] = [
       {
         name: "acks",
         real: "all",
-        classroom: "sync.rule all: every copy in sync has received it; 1 is ack async",
+        classroom: "sync.rule all: received by every in-sync replica; acks=1 corresponds to ack async",
       },
       {
         name: "min.insync.replicas",
-        real: "1, the leader included; mostly set to 2",
-        classroom: "guard.replicas 0; 1 refuses a leader that is alone",
+        real: "1, including the leader; usually set to 2",
+        classroom: "guard.replicas 0; with 1, a leader with no replica rejects writes",
       },
       {
         name: "unclean.leader.election.enable",
         real: "false",
-        classroom: "sync.unclean: false; true lets a copy lead that lacks records",
+        classroom: "sync.unclean false; true lets an out-of-sync replica become leader",
       },
       {
         name: "broker.session.timeout.ms",
-        real: "9000, a heartbeat every 2000",
-        classroom: "detector.timeoutMs 3000, a heartbeat every 1000",
+        real: "9000, with a heartbeat every 2000",
+        classroom: "detector.timeoutMs 3000, with a heartbeat every 1000",
       },
       {
         name: "replica.lag.time.max.ms",
         real: "30 000",
-        classroom: "3000: a silent copy leaves the list once the coordinator has recorded it",
+        classroom:
+          "3000: an unresponsive replica leaves the ISR once the coordinator has recorded the change",
       },
       {
         name: "auto.leader.rebalance.enable",
-        real: "true, looked at every 300 s",
-        classroom: "failback preempt: the first city leads again after 3 s in step",
+        real: "true, checked every 300 s",
+        classroom: "failback preempt: the first city becomes leader again after 3 s in sync",
       },
       {
         name: "enable.idempotence",
-        real: "true: a record that is sent again is not written twice",
-        classroom: "a write has an id, and counts once",
+        real: "true: a retried record is not written twice",
+        classroom: "each write has an id and is applied once",
       },
       {
         name: "flushing",
-        real: "left to the operating system: an answer means “in the log”, not “on the disk”",
-        classroom: "the leader has it on its disk, the others have received it",
+        real: "left to the operating system: acknowledged means “in the log”, not “on disk”",
+        classroom: "flushed by the leader, received by the replicas",
       },
     ],
     leavesOut: [
-      "One partition is shown; a topic has many, each with a leader of its own.",
-      "The controllers (KRaft) are a Raft group of their own; here the coordinator stands for them, and is on the larger side of a cut.",
-      "min.insync.replicas counts copies in sync; guard.replicas counts those that were heard lately.",
-      "Eligible leader replicas (KIP-966, on in new clusters since 4.1) let more copies succeed safely.",
-      "Consumer groups, transactions and reading from the nearest copy.",
+      "The lab models one partition. A real topic has many, each with its own leader.",
+      "The KRaft controllers form their own Raft group. Here the coordinator plays that role and stays on the majority side of a network partition.",
+      "min.insync.replicas counts in-sync replicas; guard.replicas counts replicas that have responded recently.",
+      "Eligible leader replicas (KIP-966, enabled in new clusters since 4.1), which let more replicas take over safely, are not modelled.",
+      "Consumer groups, transactions and fetching from the nearest replica are not modelled.",
     ],
     sources: [
       {
@@ -93,17 +94,17 @@ export const replicatedLogs: readonly Preset[] = [
     documented: [
       {
         ...{ fault: "crash", inside: "refused", world: "saved" },
-        text: "After broker.session.timeout.ms the controller lets another copy in sync lead, and producers find it.",
+        text: "After broker.session.timeout.ms, the controller makes another in-sync replica the leader, and producers discover it.",
         sources: kafkaReplication,
       },
       {
         ...{ fault: "isolate", inside: "no answer", world: "saved" },
-        text: "It cannot drop the others from the list without the controller, so it waits for them without end. A successor leads elsewhere.",
+        text: "The isolated leader cannot shrink the ISR without the controller, so it waits indefinitely for its replicas. Another broker becomes leader.",
         sources: kafkaReplication,
       },
       {
         ...{ fault: "alone", inside: "saved", world: "saved" },
-        text: "The list shrinks to the leader, and with min.insync.replicas 1 that is “all”.",
+        text: "The ISR shrinks to just the leader, which satisfies acks=all when min.insync.replicas is 1.",
         sources: kafkaReplication,
       },
     ],

@@ -8,13 +8,13 @@ export const manyWriters: readonly Preset[] = [
     title: "DynamoDB global tables (multi-Region, eventually consistent)",
     plainly: "DynamoDB, last-write-wins",
     paragraph:
-      "Every site accepts reads and writes and answers from its own disk; changes travel to the others afterwards. Of two concurrent writes to one item the one with the later time stamp wins everywhere and the other disappears without an error. A partition stops nobody, and its price is paid at the heal.",
+      "Every site serves reads and writes from its local disk and replicates asynchronously. Concurrent writes to an item are resolved by last-write-wins: the later timestamp wins everywhere, and the other write is discarded without an error. All sites stay available during a network partition, and conflicting writes are lost when it heals.",
     sites: 3,
     cluster: { mode: "active-active", merge: "lww", route: "local" },
     clients: {
       real: [
-        "An SDK makes three attempts, all in its own Region.",
-        "Nothing leads it to another one: the application does, by itself, by Route 53 or by Global Accelerator.",
+        "The SDK makes three attempts, all in its own Region.",
+        "Failover to another Region is up to the application, using its own logic, Route 53 or Global Accelerator.",
       ],
       sources: [
         {
@@ -30,25 +30,29 @@ export const manyWriters: readonly Preset[] = [
       {
         name: "conflict resolution",
         real: "last writer wins, per item, not logged",
-        classroom: "merge: lww, per key, and the lab counts the losses",
+        classroom: "merge: lww, per key; the lab counts lost writes",
       },
       {
-        name: "replication delay",
+        name: "replication lag",
         real: "usually under 1 s",
-        classroom: "the links of the pod, plus any injected delay",
+        classroom: "link latency plus any injected delay",
       },
       {
         name: "deleted items",
-        real: "how long they are remembered is not public",
+        real: "tombstone retention is not published",
         classroom: "repair.tombstoneMs stable: until every site has seen the deletion",
       },
-      { name: "ConsistentRead", real: "latest only for writes of this Region", classroom: "reads are local" },
+      {
+        name: "ConsistentRead",
+        real: "up to date only for writes made in the same Region",
+        classroom: "reads are local",
+      },
     ],
     leavesOut: [
-      "Multi-Region strong consistency (exactly three Regions, RPO 0) is left out.",
-      "Transactions, conditional writes across Regions and streams are left out.",
-      "Nothing leads clients away from a Region that is down: that is the application's own work. Here the world's clients turn to the nearest that answers.",
-      "DynamoDB's internal time stamps are not public; the lab uses the sites' wall clocks, which can be skewed.",
+      "Multi-Region strong consistency (exactly three Regions, RPO 0) is not modelled.",
+      "Transactions, cross-Region conditional writes and streams are not modelled.",
+      "DynamoDB leaves it to the application to route clients away from a failed Region. Here external clients fail over to the nearest site that responds.",
+      "DynamoDB's internal timestamps are not public; the lab uses the sites' wall clocks, which can be skewed.",
     ],
     sources: [
       { of: "Amazon DynamoDB developer guide", readIn: "December 2026", pages: "global tables" },
@@ -56,7 +60,7 @@ export const manyWriters: readonly Preset[] = [
     ],
     documented: eachAlone(
       {
-        text: "Each Region writes to its own replica; what has not travelled yet follows once it is back.",
+        text: "Each Region writes to its own replica, and pending changes replicate once it reconnects.",
         sources: [
           {
             of: "Amazon DynamoDB developer guide",
@@ -67,7 +71,7 @@ export const manyWriters: readonly Preset[] = [
       },
       {
         world: "refused",
-        text: "Who uses a Region that is gone must be routed to another by the application's own means.",
+        text: "The application must route clients from a failed Region to another one.",
         sources: [
           {
             of: "Amazon DynamoDB developer guide",
@@ -81,47 +85,47 @@ export const manyWriters: readonly Preset[] = [
   },
   {
     name: "pgactive",
-    title: "PostgreSQL with several writers (pgactive)",
+    title: "PostgreSQL active-active (pgactive)",
     plainly: "PostgreSQL, active-active",
     paragraph:
-      "Every server takes writes, commits them by itself and sends them to the others afterwards. Where two changed one row, the later commit time wins, whole row, and the other author is told nothing. So clocks decide: who has seen the newest row and changes it may still lose, if his clock is behind. A deletion beats every change that had not seen it.",
+      "Every server commits writes locally and replicates them asynchronously. If two servers change the same row, the later commit timestamp wins for the whole row, and the losing writer is not notified. Clock skew therefore matters: an update based on the latest row can still lose if its server's clock is behind. A delete beats any concurrent update.",
     sites: 3,
     cluster: { mode: "active-active", merge: "lww", lww: { order: "pgactive" }, route: "local" },
     clients: {
       real: [
-        "A client has one address, or a list (host=a,b,c) that it tries in turn when it connects.",
-        "Nothing leads it elsewhere afterwards. What was under way when a connection broke is unknown.",
+        "A client has one address, or a list (host=a,b,c) that it tries in order when connecting.",
+        "There is no failover after connecting. If the connection breaks, the outcome of an in-flight request is unknown.",
       ],
       sources: [{ of: "PostgreSQL", version: "18", pages: "libpq, connection strings" }],
     },
     realParameters: [
-      { name: "COMMIT", real: "answers after its own disk", classroom: "the local site's journal" },
+      { name: "COMMIT", real: "acknowledged after the local flush", classroom: "the local site's journal" },
       {
         name: "UPDATE / UPDATE, INSERT / INSERT",
-        real: "the later commit stays; at the same time the node with the smaller number",
+        real: "the later commit wins; ties go to the lower node id",
         classroom: "lww.order pgactive",
       },
       {
         name: "UPDATE / DELETE",
-        real: "the deletion is always applied, and an update of a missing row is dropped",
+        real: "the delete is always applied, and an update to a missing row is dropped",
         classroom: "the same",
       },
       {
         name: "pgactive.pgactive_conflict_history",
         real: "a table of conflicts in each database",
-        classroom: "the lab counts the losses",
+        classroom: "the lab counts lost writes",
       },
       {
         name: "sequences",
-        real: "plain ones hand out the same numbers twice: pgactive_snowflake_id_nextval",
-        classroom: "two votes at once count as one",
+        real: "ordinary sequences generate duplicates; use pgactive_snowflake_id_nextval",
+        classroom: "two concurrent votes count as one",
       },
     ],
     leavesOut: [
-      "An update that arrives before its INSERT is dropped by pgactive, and the servers stay different; here it waits.",
-      "Two unique keys at once, and changed primary keys, stop the replication until somebody repairs it.",
-      "A server that is away for long fills the disks of the others with their logs.",
-      "EDB Postgres Distributed settles conflicts alike, and sends all writes to one elected server unless told otherwise.",
+      "pgactive drops an update that arrives before its INSERT, leaving the servers diverged; here the update waits.",
+      "In pgactive, conflicts on two unique keys at once and primary key changes halt replication until an operator intervenes.",
+      "In pgactive, a long outage of one server fills the other servers' disks with retained logs.",
+      "EDB Postgres Distributed resolves conflicts similarly, but by default routes all writes to one elected server.",
     ],
     sources: [
       {
@@ -134,7 +138,7 @@ export const manyWriters: readonly Preset[] = [
     ],
     documented: eachAlone(
       {
-        text: "Each server is independent: it commits by itself, and replicates when the others are back.",
+        text: "Each server commits independently and replicates when the others are reachable again.",
         sources: [
           {
             of: "Amazon RDS user guide",
@@ -145,23 +149,23 @@ export const manyWriters: readonly Preset[] = [
       },
       {
         world: "saved",
-        text: "A client with a list of servers connects to the one that is left.",
+        text: "A client with a list of hosts connects to the surviving server.",
         sources: [{ of: "PostgreSQL", version: "18", pages: "libpq, connection strings" }],
       },
     ),
   },
   {
     name: "yjs",
-    title: "Yjs, conflict-free replicated data",
+    title: "Yjs, conflict-free replicated data types",
     plainly: "Yjs, CRDT",
     paragraph:
-      "Every site accepts reads and writes, and the data types themselves know how to merge: both sides' words stay in a text, both sides' entries in a map or a list. Yjs has no counter and no set; the lab builds them of its maps, so that both sides' increments count. No write is refused and none is thrown away, though of two values for one entry only one stays.",
+      "Every site accepts reads and writes, and the data types (CRDTs) merge automatically: concurrent edits to a text, map or list are all kept. Yjs has no counter or set type, so the lab builds them from Yjs maps, and increments from every site count. No write is rejected or rolled back, although only one of two concurrent values for the same map entry survives.",
     sites: 3,
     cluster: { mode: "active-active", merge: "crdt", route: "local" },
     clients: {
       real: [
-        "A client has the document, and writes into it whether it is connected or not.",
-        "It connects again after pauses that double, up to 2.5 s.",
+        "Each client holds a copy of the document and can edit it offline.",
+        "It reconnects with exponential backoff, up to 2.5 s.",
       ],
       sources: [{ of: "y-websocket", version: "4.0.0-rc.2", pages: "y-websocket.js" }],
     },
@@ -169,7 +173,8 @@ export const manyWriters: readonly Preset[] = [
       {
         name: "shared types",
         real: "Y.Map, Y.Array, Y.Text and XML",
-        classroom: "the same; a counter is a Y.Map of what each writer has added, a set one of its elements",
+        classroom:
+          "the same; a counter is a Y.Map of per-writer totals, and a set is a Y.Map of its elements",
       },
       {
         name: "sync protocol",
@@ -179,23 +184,27 @@ export const manyWriters: readonly Preset[] = [
       {
         name: "clientID",
         real: "random, 53 bits",
-        classroom: "site and incarnation packed, so that runs can be repeated",
+        classroom: "derived from the site and its incarnation, so that runs are reproducible",
       },
       {
         name: "doc.gc",
-        real: "what was deleted is dropped, its ids stay",
-        classroom: "the same, and what the lab keeps beside it goes once every site has seen it",
+        real: "deleted content is dropped, but its ids are kept",
+        classroom: "the same; the lab's own metadata is dropped once every site has seen the deletion",
       },
-      { name: "errors", real: "none: a document takes every change", classroom: "only the lab's own limits" },
+      {
+        name: "errors",
+        real: "none: a document accepts every change",
+        classroom: "only the lab's own limits",
+      },
       {
         name: "resync interval",
-        real: "on connecting only",
+        real: "only on connecting",
         classroom: "repair.antiEntropyMs, and after every heal",
       },
     ],
     leavesOut: [
-      "Awareness (cursors and names) belongs to the shared page and not to the keys.",
-      "Undo, subdocuments and rich text are left out.",
+      "Awareness (cursors and names) applies only to the shared page, not to keys.",
+      "Undo, subdocuments and rich text are not modelled.",
     ],
     sources: [
       { of: "Yjs", version: "13.6", pages: "document updates, shared types" },
@@ -203,7 +212,7 @@ export const manyWriters: readonly Preset[] = [
     ],
     documented: eachAlone(
       {
-        text: "A document takes every change, connected or not, and exchanges what is missing on the next connection.",
+        text: "A document accepts changes while offline and exchanges missing updates on reconnecting.",
         sources: [
           { of: "Yjs", version: "13.6", pages: "document updates; run in tests/sim/yjs.test.ts" },
           { of: "y-protocols", version: "1.0.7", pages: "sync protocol" },
@@ -211,7 +220,7 @@ export const manyWriters: readonly Preset[] = [
       },
       {
         world: "saved",
-        text: "Each client has a document of its own.",
+        text: "Each client has its own copy of the document.",
         sources: [{ of: "Yjs", version: "13.6", pages: "document updates" }],
       },
     ),

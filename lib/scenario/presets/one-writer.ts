@@ -13,7 +13,7 @@ const sqlServerFailover: readonly Source[] = [
   {
     of: "Microsoft Learn, SQL Server",
     readIn: "December 2026",
-    pages: "failover and failover modes, mechanics of lease, cluster and health check time-outs",
+    pages: "failover and failover modes, mechanics of lease, cluster and health check timeouts",
   },
 ];
 
@@ -24,7 +24,7 @@ export const oneWriter: readonly Preset[] = [
     title: "MySQL semi-synchronous, with orchestrator",
     plainly: "MySQL, semi-synchronous",
     paragraph:
-      "The primary waits until one replica has received the write, but not for ever: after a timeout it silently goes on alone. An observer decides about failovers by asking the replicas as well: only when they too have lost the primary is it dead. Nothing fences it, and writes acknowledged after the silent fallback can be lost.",
+      "The primary waits for one replica to receive each write, but silently falls back to asynchronous replication after a timeout. The failover tool, orchestrator, declares the primary dead only if the replicas have lost contact with it too. There is no fencing, and writes acknowledged after the fallback can be lost.",
     sites: 3,
     cluster: {
       mode: "active-passive",
@@ -37,7 +37,7 @@ export const oneWriter: readonly Preset[] = [
     },
     clients: {
       real: [
-        "A proxy looks for the writable server. HAProxy, if nobody says more: every 2 s, out after 3, in after 2.",
+        "A proxy locates the writable server. By default, HAProxy checks every 2 s, marking a server down after 3 failures and up after 2 successes.",
       ],
       sources: [{ of: "HAProxy", version: "3.4", pages: "inter, fall, rise" }],
     },
@@ -47,24 +47,25 @@ export const oneWriter: readonly Preset[] = [
       {
         name: "rpl_semi_sync_source_wait_point",
         real: "AFTER_SYNC",
-        classroom: "readers see a write after it is answered",
+        classroom: "a write becomes visible after it is acknowledged",
       },
       {
         name: "read_only on the replicas",
-        real: "ON: a write there is refused, 1290",
-        classroom: "writeAt forward: passed on, a convenience of the lab; reject refuses it",
+        real: "ON: writes are rejected with error 1290",
+        classroom:
+          "writeAt forward: forwarded to the primary for convenience; writeAt reject returns an error",
       },
       { name: "InstancePollSeconds", real: "5", classroom: "detector.heartbeatMs 1000" },
       {
         name: "RecoveryPeriodBlockSeconds",
         real: "3600",
-        classroom: "60 s without a second automatic failover",
+        classroom: "no second automatic failover for 60 s",
       },
     ],
     leavesOut: [
-      "openark/orchestrator is archived since February 2025; Percona carries it on.",
-      "orchestrator's own Raft, its hooks and its promotion rules (versions, binlog formats, prefer and must_not).",
-      "Errant transactions of a replica that was written to directly.",
+      "openark/orchestrator was archived in February 2025; Percona maintains a fork.",
+      "orchestrator's own Raft cluster, hooks and promotion rules (versions, binlog formats, prefer and must_not) are not modelled.",
+      "Errant transactions, caused by writing directly to a replica, are not modelled.",
     ],
     sources: [
       { of: "MySQL", version: "8.4", pages: "semisynchronous replication" },
@@ -76,7 +77,7 @@ export const oneWriter: readonly Preset[] = [
     title: "Oracle Data Guard, maximum availability",
     plainly: "Oracle Data Guard",
     paragraph:
-      "The primary ships redo to one standby and waits for it, yet goes on alone when the standby is gone: availability comes before protection. An observer starts the failover after a threshold, and only to a standby that has everything. A primary that has heard from neither observer nor standby for that long shuts itself down, since it may have been replaced; afterwards it is reinstated as a standby.",
+      "The primary ships redo synchronously to one standby, but continues alone if the standby fails, favouring availability over protection. An observer starts a failover after a timeout, and only to a synchronised standby. A primary that cannot reach either the observer or the standby for that long shuts down, because it may have been replaced. It is later reinstated as a standby.",
     sites: 2,
     cluster: {
       mode: "active-passive",
@@ -91,8 +92,8 @@ export const oneWriter: readonly Preset[] = [
     driver: { pauseMs: 300, longestPauseMs: 300, attempts: 100 },
     clients: {
       real: [
-        "The connect string names both sites: 1 s to reach an address, 3 s between two rounds, 100 rounds.",
-        "A standby that is up answers at once that the service is elsewhere.",
+        "The connect string lists both sites, with a 1 s connect timeout per address and 100 rounds of retries, 3 s apart.",
+        "A running standby replies immediately that it does not host the service.",
       ],
       sources: [
         {
@@ -103,7 +104,7 @@ export const oneWriter: readonly Preset[] = [
       ],
     },
     realParameters: [
-      { name: "FastStartFailoverThreshold", real: "30 s (at least 6)", classroom: "detector.timeoutMs 3000" },
+      { name: "FastStartFailoverThreshold", real: "30 s (minimum 6)", classroom: "detector.timeoutMs 3000" },
       {
         name: "LogXptMode",
         real: "SYNC under maximum availability",
@@ -112,23 +113,23 @@ export const oneWriter: readonly Preset[] = [
       {
         name: "FastStartFailoverLagLimit",
         real: "0 s under maximum availability",
-        classroom: "only a standby in step may be promoted",
+        classroom: "only a synchronised standby can be promoted",
       },
       {
         name: "FastStartFailoverAutoReinstate",
         real: "TRUE",
-        classroom: "rejoin: rewind (flashback stands behind it)",
+        classroom: "rejoin: rewind (models flashback)",
       },
       {
         name: "FastStartFailoverPmyShutdown",
         real: "TRUE",
-        classroom: "the lease: an isolated primary stops",
+        classroom: "an isolated primary stops when its lease expires",
       },
     ],
     leavesOut: [
-      "Several observers, observe-only mode and health conditions that start a failover at once.",
-      "A primary that still hears its standby stays up without the observer; here the coordinator's lease decides alone.",
-      "A primary that hears neither keeps its commits waiting until the threshold and then shuts down (ORA-16830); here it refuses from then on and serves reads.",
+      "Multiple observers, observe-only mode and health conditions that trigger an immediate failover are not modelled.",
+      "A real primary stays up without the observer as long as it can reach its standby; here only the coordinator's lease counts.",
+      "A real primary that can reach neither stalls commits until the threshold, then shuts down (ORA-16830). Here it rejects writes from that point but still serves reads.",
     ],
     sources: [
       {
@@ -145,12 +146,12 @@ export const oneWriter: readonly Preset[] = [
       },
       {
         ...{ fault: "isolate", inside: "refused", world: "saved" },
-        text: "A primary that hears neither observer nor standby stalls its commits, and shuts down after the threshold.",
+        text: "A primary that can reach neither the observer nor the standby stalls commits, and shuts down after the threshold.",
         sources: oracleFailover,
       },
       {
         ...{ fault: "alone", inside: "saved", world: "saved" },
-        text: "With the observer in reach it goes on without its standby, which may then not be promoted.",
+        text: "If the observer is reachable, the primary continues without its standby, which can then no longer be promoted.",
         sources: oracleFailover,
       },
     ],
@@ -160,7 +161,7 @@ export const oneWriter: readonly Preset[] = [
     title: "SQL Server Always On, synchronous commit",
     plainly: "SQL Server, synchronous",
     paragraph:
-      "The primary answers a commit once every synchronous secondary that it hears has the log on its disk. One that is silent for ten seconds is given up, and the primary goes on without it, so a saved row may be in one place. The cluster around the servers decides who leads: only a secondary that is in step takes over by itself, and a primary that the cluster has lost takes its database offline.",
+      "The primary acknowledges a commit once every connected synchronous secondary has hardened the log to disk. It stops waiting for a secondary that has not responded for ten seconds, so an acknowledged row may exist on only one server. The Windows cluster manages failover: only a synchronised secondary is promoted automatically, and a primary that loses contact with the cluster takes its database offline.",
     sites: 3,
     cluster: {
       mode: "active-passive",
@@ -173,8 +174,8 @@ export const oneWriter: readonly Preset[] = [
     },
     clients: {
       real: [
-        "A client connects to the listener, a name with one address for each subnet. With MultiSubnetFailover=True it tries all of them at once.",
-        "A failover breaks the connection. The application opens a new one and repeats its transaction.",
+        "Clients connect to the listener, a DNS name with one address per subnet. With MultiSubnetFailover=True, they try all addresses in parallel.",
+        "A failover breaks the connection. The application must reconnect and retry its transaction.",
       ],
       sources: [
         {
@@ -187,82 +188,82 @@ export const oneWriter: readonly Preset[] = [
     realParameters: [
       {
         name: "AVAILABILITY_MODE",
-        real: "SYNCHRONOUS_COMMIT at all three here",
-        classroom: "ack sync, sync.rule all; ASYNCHRONOUS_COMMIT is ack async",
+        real: "SYNCHRONOUS_COMMIT on all three replicas for this preset",
+        classroom: "ack sync, sync.rule all; ASYNCHRONOUS_COMMIT corresponds to ack async",
       },
       {
         name: "SESSION_TIMEOUT",
-        real: "10 s: then the primary goes on without a silent secondary",
+        real: "10 s, after which the primary stops waiting for an unresponsive secondary",
         classroom: "detector.timeoutMs 3000, sync.strict false",
       },
       {
         name: "REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT",
         real: "0",
-        classroom: "sync.strict false; 1 is sync.strict true",
+        classroom: "sync.strict false; 1 corresponds to sync.strict true",
       },
       {
-        name: "heartbeats of the cluster",
-        real: "1 s; 10 missed on one subnet, 20 between subnets (Windows Server 2016)",
+        name: "cluster heartbeats",
+        real: "every 1 s; the threshold is 10 missed within a subnet, 20 across subnets (Windows Server 2016)",
         classroom: "detector.heartbeatMs 1000, timeoutMs 3000",
       },
       {
         name: "LeaseTimeout",
-        real: "20 s: without the cluster a primary stops after half of it",
-        classroom: "the lease: 2.5 s",
+        real: "20 s: a primary that loses the cluster stops after half this time",
+        classroom: "a 2.5 s lease",
       },
       {
         name: "FAILOVER_MODE",
-        real: "AUTOMATIC here, which asks for a secondary that is SYNCHRONIZED",
-        classroom: "only a site of the recorded set may be promoted",
+        real: "AUTOMATIC for this preset, which requires a SYNCHRONIZED secondary",
+        classroom: "only a site recorded as synchronous can be promoted",
       },
       {
         name: "readable secondaries",
         real: "off (error 976)",
-        classroom: "readFrom primary; local is ALLOW_CONNECTIONS = ALL",
+        classroom: "readFrom primary; local corresponds to ALLOW_CONNECTIONS = ALL",
       },
     ],
     leavesOut: [
-      "The Windows cluster votes by its servers and a witness; here the coordinator stands for it, and is on the larger side of a cut.",
-      "A failover by force (FORCE_FAILOVER_ALLOW_DATA_LOSS), after which the other databases wait until somebody resumes them.",
-      "DB_FAILOVER: a damaged database alone starts no failover where that is off.",
-      "A client that knows one address only (no MultiSubnetFailover) may keep the old one for 20 minutes; route dnsTtlMs shows that.",
+      "The Windows cluster forms a quorum from its servers and a witness. Here the coordinator plays that role and stays on the majority side of a partition.",
+      "Forced failover (FORCE_FAILOVER_ALLOW_DATA_LOSS), which suspends the other databases until an operator resumes them, is not modelled.",
+      "DB_FAILOVER is not modelled. When it is off, a damaged database does not by itself trigger a failover.",
+      "A client that uses a single address (no MultiSubnetFailover) may cache the old one for 20 minutes. Use route dnsTtlMs to see this.",
     ],
     sources: [
       {
         of: "Microsoft Learn, SQL Server",
         readIn: "December 2026",
         pages:
-          "availability modes, failover modes, lease and health check time-outs, CREATE AVAILABILITY GROUP",
+          "availability modes, failover modes, lease and health check timeouts, CREATE AVAILABILITY GROUP",
       },
     ],
     documented: [
       {
         ...{ fault: "crash", inside: "refused", world: "saved" },
-        text: "The cluster misses its heartbeats, and a synchronised secondary takes over.",
+        text: "The cluster detects the missed heartbeats and promotes a synchronised secondary.",
         sources: sqlServerFailover,
       },
       {
         ...{ fault: "isolate", inside: "refused", world: "saved" },
-        text: "Without the cluster its lease runs out: the database goes offline (983), and a secondary takes over.",
+        text: "The isolated primary's lease expires, its database goes offline (983), and a secondary is promoted.",
         sources: sqlServerFailover,
       },
       {
         ...{ fault: "alone", inside: "refused", world: "refused" },
-        text: "One vote of three is no quorum, so the cluster takes the database offline.",
+        text: "One vote out of three is not a quorum, so the cluster takes the database offline.",
         sources: sqlServerFailover,
         inLab: {
           ...{ inside: "saved", world: "saved" },
-          why: "Here the coordinator stands for the cluster, as a witness elsewhere would, and keeps the primary in office.",
+          why: "Here the coordinator acts like an external witness and keeps the primary online.",
         },
       },
     ],
   },
   {
     name: "keepalived-pair",
-    title: "Two boxes and a virtual address (keepalived, VRRP)",
+    title: "keepalived pair with a virtual IP (VRRP)",
     plainly: "keepalived, virtual IP",
     paragraph:
-      "Two sites and no third opinion. The primary advertises itself every second; when the other hears nothing for about three and a half it takes the address, whatever its data is like. Cut the cable between them and both are primary. The one with the higher priority takes over again as soon as it is back.",
+      "Two servers share a virtual IP address, with no witness. The primary sends an advertisement every second. If the standby receives none for about three and a half seconds, it takes over the address, however stale its data is. Cutting the link between them causes split brain. The server with the higher priority takes the address back as soon as it recovers.",
     sites: 2,
     cluster: {
       mode: "active-passive",
@@ -275,19 +276,25 @@ export const oneWriter: readonly Preset[] = [
       detector: { heartbeatMs: 1000, timeoutMs: 3000 },
     },
     clients: {
-      real: ["Clients know one address. Who takes it says so on the network (gratuitous ARP)."],
+      real: [
+        "Clients use one virtual IP. The server that takes it over announces the change with gratuitous ARP.",
+      ],
       sources: [{ of: "RFC", version: "9568", pages: "VRRP version 3" }],
     },
     realParameters: [
       { name: "advert_int", real: "1 s", classroom: "detector.heartbeatMs 1000" },
-      { name: "priority", real: "100; here 150 and 100", classroom: "by the order of the sites" },
+      {
+        name: "priority",
+        real: "100 by default; 150 and 100 for this preset",
+        classroom: "follows the order of the sites",
+      },
       { name: "master down interval", real: "3.414 s at 150, 3.609 s at 100", classroom: "the same" },
-      { name: "nopreempt", real: "off", classroom: "failback: preempt; manual is nopreempt" },
+      { name: "nopreempt", real: "off", classroom: "failback: preempt; manual corresponds to nopreempt" },
       { name: "preempt_delay", real: "0 s", classroom: "0 s" },
     ],
     leavesOut: [
-      "VRRP moves an address and knows nothing of data: what is replicated here, keepalived leaves to others.",
-      "Track scripts, sync groups and unicast peers.",
+      "VRRP only moves an IP address. The lab also replicates data, which keepalived leaves to other software.",
+      "Track scripts, sync groups and unicast peers are not modelled.",
     ],
     sources: [
       { of: "keepalived", version: "2.4.3", pages: "keepalived.conf(5)" },

@@ -8,47 +8,47 @@ const patroniPace: readonly RealParameter[] = [
     real: "10 s",
     classroom: "detector.heartbeatMs 1000: the lease is renewed every second",
   },
-  { name: "retry_timeout", real: "10 s", classroom: "1 s: a lost heartbeat is followed by the next one" },
+  { name: "retry_timeout", real: "10 s", classroom: "1 s: the next heartbeat serves as the retry" },
   {
     name: "use_pg_rewind",
     real: "false",
-    classroom: "on: a returning primary is rewound, its lost writes shown",
+    classroom: "on: a former primary is rewound when it rejoins, and its lost writes are shown",
   },
   {
-    name: "a write at a replica",
-    real: "refused, 25006; drivers look for the primary (target_session_attrs)",
-    classroom: "writeAt forward: passed on, a convenience of the lab; reject refuses it",
+    name: "write sent to a replica",
+    real: "rejected with 25006; drivers locate the primary (target_session_attrs)",
+    classroom: "writeAt forward: forwarded to the primary for convenience; writeAt reject returns an error",
   },
   {
     name: "watchdog.mode",
-    real: "automatic: where the machine has one",
-    classroom: "fencing lease-request: there is one; lease-tick alone is a machine without",
+    real: "automatic: used if the machine has a watchdog",
+    classroom: "fencing lease-request models a watchdog; lease-tick alone models a machine without one",
   },
   {
     name: "watchdog safety_margin",
     real: "5 s",
-    classroom: "500 ms: the holder's lease ends before the ttl",
+    classroom: "500 ms: the primary's lease expires before the ttl",
   },
 ];
 
 const patroniLeavesOut: readonly string[] = [
-  "Patroni keeps its leader key in etcd, Consul or ZooKeeper; here the lab server is that store.",
-  "Patroni's replicas race for the key; here the coordinator compares their positions and appoints one.",
-  "Patroni 3.0.2 on etcd's newer interface (etcd3) renews its key without comparing: in one of two runs a primary that had been frozen took it back, and all that its successor had saved was lost.",
-  "maximum_lag_on_failover, failsafe_mode, cascading replicas and replication slots are left out.",
+  "Patroni keeps its leader key in etcd, Consul or ZooKeeper; here the lab server plays that role.",
+  "Patroni's replicas race for the leader key; here the coordinator compares their log positions and promotes one.",
+  "With etcd's newer API (etcd3), Patroni 3.0.2 renews its leader key without a compare-and-set. In one of two runs, a paused primary reclaimed the key on resuming, and every write acknowledged by its successor was lost.",
+  "maximum_lag_on_failover, failsafe_mode, cascading replicas and replication slots are not modelled.",
 ];
 
 const behindHaproxy: ClientSide = {
   real: [
-    "HAProxy asks each server every 3 s whether it is primary: out after 3 failures, in after 2 good answers.",
-    "Connections to a server that is out are closed; connecting takes 4 s at most, and is tried twice more.",
+    "HAProxy checks each server every 3 s to see whether it is the primary. It marks a server down after 3 failed checks and up after 2 successful ones.",
+    "Connections to a server that is marked down are closed. The connect timeout is 4 s, with two retries.",
   ],
   sources: [{ of: "Patroni", version: "4.1.4", pages: "haproxy.cfg" }],
 };
 
 const syncRep: readonly Source[] = [
   { of: "PostgreSQL", version: "18", pages: "src/backend/replication/syncrep.c" },
-  { of: "PostgreSQL", version: "15", pages: "measured here with postgres-sync" },
+  { of: "PostgreSQL", version: "15", pages: "measured with the postgres-sync configuration" },
 ];
 
 /** PostgreSQL under Patroni, and a single server of it. */
@@ -58,14 +58,14 @@ export const postgres: readonly Preset[] = [
     title: "PostgreSQL with Patroni, asynchronous",
     plainly: "PostgreSQL, asynchronous",
     paragraph:
-      "One primary takes every write, keeps it on its own disk, answers, and ships its log to hot replicas afterwards. When the primary falls silent its lease runs out and the replica that is furthest ahead takes over. Writes that were acknowledged but not yet shipped are then lost: that is the price of not waiting.",
+      "One primary accepts all writes. It acknowledges each write once it is on the local disk, then streams its log to hot standbys. If the primary stops responding, its lease expires and the most up-to-date replica is promoted. Writes that were acknowledged but not yet replicated are lost.",
     sites: 3,
     cluster: { mode: "active-passive", ack: "async", detector: { heartbeatMs: 1000, timeoutMs: 3000 } },
     clients: behindHaproxy,
     realParameters: [
       ...patroniPace,
       { name: "synchronous_mode", real: "off", classroom: "ack: async" },
-      { name: "synchronous_commit", real: "on, with no synchronous standby", classroom: "own disk only" },
+      { name: "synchronous_commit", real: "on, with no synchronous standby", classroom: "local disk only" },
     ],
     leavesOut: patroniLeavesOut,
     sources: [
@@ -78,7 +78,7 @@ export const postgres: readonly Preset[] = [
     title: "PostgreSQL with Patroni, synchronous",
     plainly: "PostgreSQL, synchronous",
     paragraph:
-      "As before, but the primary answers only once a replica of the sync set has the write on its disk too, and only a member of that set may succeed it. No single failure loses an acknowledged write. When no replica is left, writes wait, however long that takes, rather than break the promise: that is synchronous_mode_strict, and without it Patroni lets the primary go on alone.",
+      "The primary acknowledges a write only after a synchronous standby has also flushed it to disk, and only a synchronous standby can be promoted. No single failure loses an acknowledged write. With synchronous_mode_strict, writes block indefinitely when no standby is left; without it, Patroni lets the primary continue alone.",
     sites: 3,
     cluster: {
       mode: "active-passive",
@@ -89,22 +89,22 @@ export const postgres: readonly Preset[] = [
     clients: behindHaproxy,
     realParameters: [
       ...patroniPace,
-      { name: "synchronous_mode", real: "off; here on", classroom: "ack: sync" },
+      { name: "synchronous_mode", real: "off by default; on for this preset", classroom: "ack: sync" },
       {
         name: "synchronous_mode_strict",
         real: "false",
-        classroom: "sync.strict true; false lets a lone primary go on",
+        classroom: "sync.strict true; false lets the primary continue without a standby",
       },
       { name: "synchronous_node_count", real: "1", classroom: "sync.count 1" },
       {
-        name: "waiting without a standby",
-        real: "without end with synchronous_mode_strict; without it the primary goes on alone",
-        classroom: "without end; guard.replicas 1 refuses instead",
+        name: "commit with no standby",
+        real: "blocks indefinitely with synchronous_mode_strict; otherwise the primary continues alone",
+        classroom: "blocks indefinitely; guard.replicas 1 rejects the write instead",
       },
       {
         name: "pg_cancel_backend, Ctrl-C",
-        real: "ends the wait with success and a warning: the row is there and perhaps nowhere else (statement_timeout does not end it)",
-        classroom: "NOT_REPLICATED: the same is said, and the outcome is unknown",
+        real: "ends the wait with success and a warning: the row is committed locally but may not be replicated (statement_timeout does not end the wait)",
+        classroom: "NOT_REPLICATED: the same warning, and the outcome is unknown",
       },
       {
         name: "synchronous_commit",
@@ -120,7 +120,7 @@ export const postgres: readonly Preset[] = [
     title: "PostgreSQL with Patroni, quorum commit",
     plainly: "PostgreSQL, quorum commit",
     paragraph:
-      "The primary answers once any two of its four replicas have the write on their disks, whichever are fastest: one slow data centre no longer slows every write down. Any of them may succeed it, provided that enough of the others have been asked how far their logs reach, because only together do they prove that nothing acknowledged is missing.",
+      "The primary acknowledges a write once any two of its four replicas have flushed it to disk, so one slow data centre does not delay every write. Any replica can be promoted, but enough of the others must first report their log positions to prove that it has every acknowledged write.",
     sites: 5,
     cluster: {
       mode: "active-passive",
@@ -133,13 +133,17 @@ export const postgres: readonly Preset[] = [
       ...patroniPace,
       {
         name: "synchronous_mode",
-        real: "off; here quorum, which Patroni has since 4.0",
+        real: "off by default; quorum for this preset (since Patroni 4.0)",
         classroom: "ack: sync, sync.rule any",
       },
-      { name: "synchronous_mode_strict", real: "false; here true", classroom: "sync.strict true" },
+      {
+        name: "synchronous_mode_strict",
+        real: "false by default; true for this preset",
+        classroom: "sync.strict true",
+      },
       {
         name: "synchronous_standby_names",
-        real: "ANY k (names), kept by Patroni",
+        real: "ANY k (names), managed by Patroni",
         classroom: "ANY 2 of the four replicas",
       },
       { name: "synchronous_node_count", real: "1", classroom: "sync.count 2" },
@@ -149,33 +153,33 @@ export const postgres: readonly Preset[] = [
       {
         of: "Patroni",
         version: "4.1.4",
-        pages: "replication modes, quorum commit mode, release notes of 4.0.0",
+        pages: "replication modes, quorum commit mode, 4.0.0 release notes",
       },
       { of: "PostgreSQL", version: "18", pages: "synchronous replication" },
     ],
     documented: [
       {
         ...{ fault: "isolate", inside: "refused", world: "saved" },
-        text: "Patroni cannot renew its key and restarts PostgreSQL read-only; a voter is promoted.",
+        text: "Patroni cannot renew its leader key and restarts PostgreSQL read-only; a quorum standby is promoted.",
         sources: [{ of: "Patroni", version: "4.1.4", pages: "replication modes, patroni/ha.py" }],
       },
       {
         ...{ fault: "alone", inside: "no answer", world: "no answer" },
-        text: "A commit waits for its standbys without end; only a cancel ends the wait.",
+        text: "Commits wait indefinitely for the standbys unless they are cancelled.",
         sources: syncRep,
       },
     ],
   },
   {
     name: "single",
-    title: "One site, no replica",
+    title: "Single server, no replica",
     plainly: "Single server, no replica",
     paragraph:
-      "One database and one disk. Nothing is replicated, so a crash makes everything unavailable until the same site is back, and a lost disk loses everything. Every other preset is an answer to this one.",
+      "One database on one disk: a single point of failure. Nothing is replicated, so a crash means downtime until the server restarts, and losing the disk loses all data. This is the baseline for every other preset.",
     sites: 1,
     cluster: { mode: "single" },
     clients: {
-      real: ["There is one address. A client tries it again, or gives up."],
+      real: ["There is only one address, so a client either retries it or gives up."],
       sources: [{ of: "PostgreSQL", version: "18", pages: "libpq, connection strings" }],
     },
     realParameters: [
@@ -185,17 +189,17 @@ export const postgres: readonly Preset[] = [
         classroom: "every write is journalled in the tab before it is acknowledged",
       },
     ],
-    leavesOut: ["Backups and point-in-time recovery are left out: a lost disk stays lost."],
+    leavesOut: ["Backups and point-in-time recovery are not modelled, so a lost disk cannot be restored."],
     sources: [{ of: "PostgreSQL", version: "18", pages: "write-ahead logging" }],
     documented: [
       {
         ...{ fault: "crash", inside: "refused", world: "refused" },
-        text: "Nobody can connect until the server runs again; then it recovers from its log.",
+        text: "Clients cannot connect until the server restarts and recovers from its log.",
         sources: [{ of: "PostgreSQL", version: "18", pages: "write-ahead logging" }],
       },
       {
         ...{ fault: "isolate", inside: "saved", world: "no answer" },
-        text: "It asks nobody for leave, and goes on for whoever reaches it.",
+        text: "The server needs no lease or quorum, so it keeps serving any client that can reach it.",
         sources: [{ of: "PostgreSQL", version: "18", pages: "write-ahead logging" }],
       },
     ],

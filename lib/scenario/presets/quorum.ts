@@ -16,19 +16,19 @@ const cassandraSources: readonly Source[] = [
 ];
 
 const cassandraLeavesOut = [
-  "Columns are the fields of a record; a set, a text or a counter is one value with one stamp, where Cassandra stamps each element and has counters of their own.",
-  "A change of one field reads a quorum first, to know that the key is a record; a schema tells Cassandra that.",
-  "Lightweight transactions are left out: cas reads a quorum and then writes one, and another write may come between.",
-  "Stamps are the coordinator's; a real client may bring its own.",
-  "Operator-run repair has no button; repair.antiEntropyMs runs it by the clock.",
-  "CL ANY, where a hint alone counts as a write, is left out.",
-  "A driver turns to another coordinator when its own is down; here a client inside a dead site is refused.",
+  "Record fields model columns. Here a set, text or counter is one value with one timestamp, whereas Cassandra timestamps each element and has a dedicated counter type.",
+  "Updating one field first does a quorum read to check that the key is a record; Cassandra knows this from its schema.",
+  "Lightweight transactions are not modelled: cas does a quorum read followed by a quorum write, and another write can occur in between.",
+  "Timestamps come from the coordinating node; a real client can supply its own.",
+  "Repair cannot be started manually; repair.antiEntropyMs runs it on a schedule.",
+  "Consistency level ANY, where a hint alone counts as a write, is not modelled.",
+  "A real driver switches to another coordinating node when its own is down; here requests from a client local to a crashed site fail.",
 ];
 
 const cassandraClients: ClientSide = {
   real: [
-    "A request ends after 2 s. A node that is down is passed over, and connected to again after 1 s, then twice as long, up to 60 s.",
-    "Nodes of another data centre are never asked, unless somebody allows it.",
+    "Requests time out after 2 s. The driver skips a node that is down and reconnects with exponential backoff, from 1 s up to 60 s.",
+    "Nodes in a remote data centre are not used unless explicitly enabled.",
   ],
   sources: [{ of: "Apache Cassandra Java driver", version: "4.18", pages: "reference.conf" }],
 };
@@ -52,7 +52,7 @@ export const quorums: readonly Preset[] = [
     title: "Apache Cassandra, LOCAL_QUORUM in two data centres",
     plainly: "Cassandra, two data centres",
     paragraph:
-      "Any site coordinates. A write goes to all six and is acknowledged by two of the three in the coordinator's own data centre; a read asks the same way and answers with the newest by its time stamp. Within one data centre a read sees the last acknowledged write. Between the two both sides of a cut go on writing, and of two concurrent writes one vanishes at the heal.",
+      "Any site can coordinate a request. A write is sent to all six replicas and acknowledged once two of the three in the local data centre have it. A read uses the same quorum and returns the value with the newest timestamp, so within one data centre it sees the last acknowledged write. If the data centres are partitioned, both keep accepting writes, and one of two conflicting writes is lost when the partition heals.",
     sites: 6,
     cluster: {
       mode: "quorum",
@@ -62,12 +62,16 @@ export const quorums: readonly Preset[] = [
     },
     clients: cassandraClients,
     realParameters: [
-      { name: "replication factor", real: "3 in each data centre", classroom: "3 in each half of the pod" },
+      {
+        name: "replication factor",
+        real: "3 in each data centre",
+        classroom: "3 in each half of the cluster",
+      },
       { name: "consistency level", real: "LOCAL_QUORUM: 2 of 3 local", classroom: "r 2, w 2, scope local" },
       {
-        name: "write time stamp",
-        real: "one a column",
-        classroom: "lww.unit field: one a field of a record",
+        name: "write timestamp",
+        real: "one per column",
+        classroom: "lww.unit field: one per record field",
       },
       { name: "max_hint_window", real: "3 h", classroom: "30 s" },
       { name: "read_repair", real: "BLOCKING (table default)", classroom: "blocking" },
@@ -76,7 +80,7 @@ export const quorums: readonly Preset[] = [
       {
         name: "phi_convict_threshold",
         real: "8, gossip every 1 s",
-        classroom: "3 s of silence, ping every 1 s",
+        classroom: "3 s failure timeout, ping every 1 s",
       },
     ],
     leavesOut: cassandraLeavesOut,
@@ -84,12 +88,12 @@ export const quorums: readonly Preset[] = [
     documented: [
       {
         ...{ fault: "isolate", inside: "refused", world: "saved" },
-        text: "Its coordinator times out until it believes the others dead, and then refuses at once; drivers turn to another.",
+        text: "Requests to the isolated node time out until it marks the others down, then fail immediately. Drivers switch to another node.",
         sources: cassandraSource,
       },
       {
         ...{ fault: "alone", inside: "refused", world: "refused" },
-        text: "One replica of three is no local quorum.",
+        text: "One replica out of three is not a local quorum.",
         sources: cassandraSource,
       },
     ],
@@ -99,7 +103,7 @@ export const quorums: readonly Preset[] = [
     title: "Apache Cassandra, consistency level ONE",
     plainly: "Cassandra",
     paragraph:
-      "A write is acknowledged by the first of the three sites that has it, and a read answered by the first that answers. It is fast and nearly always available, and a read may miss what was acknowledged a moment ago, since the one that was written and the one that is read need not be the same.",
+      "A write is acknowledged as soon as one of three replicas has it, and a read returns the first replica's response. This is fast and almost always available. However, the read and the write may use different replicas (R + W ≤ N), so a read can miss a recently acknowledged write.",
     sites: 3,
     cluster: {
       mode: "quorum",
@@ -110,11 +114,11 @@ export const quorums: readonly Preset[] = [
     clients: cassandraClients,
     realParameters: [
       { name: "replication factor", real: "3", classroom: "n 3" },
-      { name: "consistency level", real: "ONE for both", classroom: "r 1, w 1" },
+      { name: "consistency level", real: "ONE for reads and writes", classroom: "r 1, w 1" },
       {
-        name: "write time stamp",
-        real: "one a column",
-        classroom: "lww.unit field: one a field of a record",
+        name: "write timestamp",
+        real: "one per column",
+        classroom: "lww.unit field: one per record field",
       },
       { name: "max_hint_window", real: "3 h", classroom: "30 s" },
       { name: "read_repair", real: "blocking, with nothing to compare at ONE", classroom: "none" },
@@ -124,7 +128,10 @@ export const quorums: readonly Preset[] = [
     leavesOut: cassandraLeavesOut,
     sources: cassandraSources,
     documented: eachAlone(
-      { text: "Its own replica is enough for ONE; the others get hints.", sources: cassandraSource },
+      {
+        text: "The local replica satisfies ONE, and hints are stored for the others.",
+        sources: cassandraSource,
+      },
       { world: "saved", text: "One replica is enough, and drivers find it.", sources: cassandraSource },
     ),
   },
@@ -133,7 +140,7 @@ export const quorums: readonly Preset[] = [
     title: "Riak KV, sloppy quorums",
     plainly: "Riak, siblings",
     paragraph:
-      "Each key lives at three of the five sites. Where an owner cannot be reached the next site on the ring stands in for it and hands the write over later, so writes go on on both sides of a cut; for the same reason two quorums need not meet, and a read may miss an acknowledged write. Two writes that had not seen each other are both kept, as siblings, until a reader writes one value instead.",
+      "Each key is stored on three of the five sites. If one of them is unreachable, the next site on the ring acts as a fallback and delivers the write later (hinted handoff). Both sides of a network partition can keep writing, but read and write quorums may not overlap, so a read can miss an acknowledged write. Concurrent writes are kept as siblings until a client reads them and writes back one value.",
     sites: 5,
     cluster: {
       mode: "quorum",
@@ -144,8 +151,8 @@ export const quorums: readonly Preset[] = [
     },
     clients: {
       real: [
-        "The Java client makes three attempts. HAProxy pings the nodes, and sends a request to another where one is down.",
-        "Siblings are the client's to settle: it fetches them, resolves them and stores one value.",
+        "The Java client makes three attempts. HAProxy health-checks the nodes and routes requests away from any that are down.",
+        "The client resolves siblings: it fetches them, merges them and stores one value.",
       ],
       sources: [
         { of: "Riak KV", version: "2.2.3", pages: "load balancing, conflict resolution" },
@@ -155,16 +162,16 @@ export const quorums: readonly Preset[] = [
     realParameters: [
       { name: "n_val", real: "3", classroom: "n 3" },
       { name: "r, w, dw", real: "quorum (2)", classroom: "r 2, w 2, each on disk" },
-      { name: "pr, pw", real: "0: stand-ins count", classroom: "sloppy" },
+      { name: "pr, pw", real: "0: fallback nodes count towards the quorum", classroom: "sloppy" },
       {
-        name: "a node that is all alone",
-        real: "stands in for every other, and accepts everything",
+        name: "isolated node",
+        real: "acts as the fallback for all other nodes and accepts every write",
         classroom: "the same",
       },
       {
         name: "clients",
         real: "behind a load balancer, such as HAProxy",
-        classroom: "route: a proxy that asks every second, and believes the third failure",
+        classroom: "route: a proxy that checks every second and marks a node down after three failures",
       },
       {
         name: "allow_mult",
@@ -173,23 +180,27 @@ export const quorums: readonly Preset[] = [
       },
       {
         name: "ConflictResolver",
-        real: "the application's own, run by its client library as it fetches, before it stores",
-        classroom: "for increment, add and remove: sets are joined, of two counts the greater stays",
+        real: "supplied by the application; the client library runs it on fetch, before storing",
+        classroom: "for increment, add and remove: the union of sets, the larger of two counts",
       },
       { name: "dvv_enabled", real: "true: dotted version vectors", classroom: "the same" },
       { name: "siblings: warn, max", real: "25, 100", classroom: "5, 12" },
-      { name: "notfound_ok", real: "true: not found is an answer", classroom: "the same" },
-      { name: "handoff", real: "until the owner is back", classroom: "hints kept for an hour" },
-      { name: "read repair", real: "after the answer", classroom: "async" },
-      { name: "active anti-entropy", real: "on, hash trees exchanged now and then", classroom: "every 1 s" },
+      { name: "notfound_ok", real: "true: “not found” counts as a response", classroom: "the same" },
+      { name: "handoff", real: "held until the owner recovers", classroom: "hints kept for an hour" },
+      { name: "read repair", real: "after responding", classroom: "async" },
+      {
+        name: "active anti-entropy",
+        real: "on; hash trees are exchanged periodically",
+        classroom: "every 1 s",
+      },
       { name: "delete_mode", real: "3 000 ms", classroom: "tombstones for 3 s" },
     ],
     leavesOut: [
-      "Riak forwards a put to an owner of the key, which stamps it; here any site coordinates and keeps what it does not own until the owners have it.",
-      "Riak's data types (maps, sets, counters, flags) are left out: a counter here is one value, read and written whole.",
-      "Vnodes are left out: a site has sixteen places on the ring, and stands in as a whole.",
-      "Strong consistency (riak_ensemble) and bitcask are left out.",
-      "Riak's reaper takes only what all primaries have seen deleted; here the time alone decides, and a site that was away longer brings the key back.",
+      "Riak forwards a put to one of the key's owners, which versions it. Here any site coordinates, and holds writes for keys it does not own until the owners have them.",
+      "Riak data types (maps, sets, counters, flags) are not modelled: a counter here is a single value, updated by read-modify-write.",
+      "Vnodes are not modelled: each site has sixteen positions on the ring, and the whole site acts as a fallback.",
+      "Strong consistency (riak_ensemble) and bitcask are not modelled.",
+      "Riak reaps a tombstone only after all primaries have seen the delete. Here tombstones expire by time alone, so a site that is offline for longer resurrects the key.",
     ],
     sources: [
       {
@@ -201,10 +212,13 @@ export const quorums: readonly Preset[] = [
       { of: "DeCandia et al.", version: "2007", pages: "Dynamo: Amazon's Highly Available Key-value Store" },
     ],
     documented: eachAlone(
-      { text: "The node stands in for every other, and counts for each of them.", sources: riakSource },
+      {
+        text: "The isolated node acts as the fallback for every other node, and counts once for each towards the quorum.",
+        sources: riakSource,
+      },
       {
         world: "saved",
-        text: "The one that is left stands in for all, and a load balancer finds it.",
+        text: "The surviving node acts as the fallback for all the others, and a load balancer routes clients to it.",
         sources: [
           ...riakSource,
           { of: "Riak KV", version: "2.2.3", pages: "load balancing and proxy configuration" },

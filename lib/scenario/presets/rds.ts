@@ -4,8 +4,8 @@ import type { Source } from "./source";
 
 const byName: ClientSide = {
   real: [
-    "A name stands for the primary. Connections break at a failover, and the application opens new ones.",
-    "A JVM should cache the name for 60 s at most; some keep it until they are restarted.",
+    "A DNS name points to the primary. A failover breaks connections, and the application must reconnect.",
+    "A JVM should cache the DNS record for at most 60 s; some cache it until they restart.",
   ],
   sources: [
     {
@@ -24,12 +24,12 @@ const rdsFailover: readonly Source[] = [
 const rdsRuns: readonly DocumentedRun[] = [
   {
     ...{ fault: "crash", inside: "refused", world: "saved" },
-    text: "The provider promotes a standby and points the database's name at it.",
+    text: "AWS promotes a standby and points the database's DNS record at it.",
     sources: rdsFailover,
   },
   {
     ...{ fault: "isolate", inside: "refused", world: "saved" },
-    text: "A primary whose host the provider cannot reach over the network is replaced like a dead one.",
+    text: "If AWS cannot reach the primary's host over the network, it fails over as it would after a crash.",
     sources: rdsFailover,
   },
 ];
@@ -41,7 +41,7 @@ export const rds: readonly Preset[] = [
     title: "Amazon RDS Multi-AZ, instance",
     plainly: "Amazon RDS, one standby",
     paragraph:
-      "One synchronous standby in another data centre that serves nobody: it exists to take over. The provider detects the failure, makes sure that the old primary is off, promotes the standby and points the database's name at it. While both are in step a failover loses no acknowledged write; clients wait for detection, promotion and their cached name to expire.",
+      "One synchronous standby in another data centre exists only for failover and serves no reads. AWS detects the failure, fences the old primary, promotes the standby and updates the database's DNS record. As long as the standby is in sync, a failover loses no acknowledged writes. Downtime covers detection, promotion and the expiry of clients' DNS caches.",
     sites: 2,
     cluster: {
       mode: "active-passive",
@@ -60,18 +60,18 @@ export const rds: readonly Preset[] = [
       {
         name: "typical failover time",
         real: "60 to 120 s",
-        classroom: "5 to 10 s: detection and promotion (detector.timeoutMs 5000), then the name",
+        classroom: "5 to 10 s: detection and promotion (detector.timeoutMs 5000), then DNS expiry",
       },
       { name: "standby", real: "cannot serve read traffic", classroom: "standby: warm" },
       { name: "DNS time to live", real: "5 s", classroom: "route.dnsTtlMs 5000" },
-      { name: "replication", real: "synchronous, by the storage", classroom: "ack: sync, one standby" },
+      { name: "replication", real: "synchronous, at the storage layer", classroom: "ack: sync, one standby" },
     ],
     leavesOut: [
-      "What a primary does whose standby is gone is not in the user guide; here it goes on alone, and what it saves then is in one place.",
-      "Detection and fencing inside the provider are not published; the lab's coordinator switches the old site off, beside any cut, and waits for the proof.",
-      "The provider makes a new standby of the machine that it switched off; here somebody starts it again.",
-      "Storage-level replication: the lab ships a log instead of blocks.",
-      "Connections to a failed instance break or hang until the name has changed (error 2013); here its clients are refused at once.",
+      "The user guide does not say what a primary does when its standby fails. Here it continues alone, so new writes exist on only one site.",
+      "AWS does not publish how detection and fencing work. The lab's coordinator powers off the old primary out of band, even across a partition, and waits for confirmation.",
+      "AWS turns the fenced machine into a new standby; here it must be restarted manually.",
+      "Storage-level replication is not modelled: the lab ships a log instead of blocks.",
+      "Connections to a failed instance break or hang until the DNS record changes (error 2013); here requests are rejected immediately.",
     ],
     sources: [
       {
@@ -87,7 +87,7 @@ export const rds: readonly Preset[] = [
     title: "Amazon RDS Multi-AZ, cluster",
     plainly: "Amazon RDS, two standbys",
     paragraph:
-      "A writer and two readable standbys in three data centres. A write is answered once either standby has it, and a failover is complete when the standbys have applied everything outstanding. Reads are spread over all three and may be slightly old.",
+      "One writer and two readable standbys run in three data centres. A write is acknowledged once either standby has it, and a failover completes when the standbys have applied all outstanding changes. Reads are spread across all three and may be slightly stale.",
     sites: 3,
     cluster: {
       mode: "active-passive",
@@ -111,8 +111,8 @@ export const rds: readonly Preset[] = [
       { name: "standbys", real: "two, readable", classroom: "standby: hot, readFrom: local" },
     ],
     leavesOut: [
-      "The reader endpoint and its balancing: each client reads at the site it is in.",
-      "A write sent to a reader is refused there; here it is passed on to the writer, as a client would that knows the cluster endpoint.",
+      "The reader endpoint and its load balancing are not modelled: each client reads from its local site.",
+      "RDS rejects a write sent to a reader. Here it is forwarded to the writer, as if the client had used the cluster endpoint.",
     ],
     sources: [
       {
@@ -125,7 +125,7 @@ export const rds: readonly Preset[] = [
       ...rdsRuns,
       {
         ...{ fault: "alone", inside: "no answer", world: "no answer" },
-        text: "A commit needs the word of one of the two readers.",
+        text: "A commit needs an acknowledgement from one of the two readers.",
         sources: [
           { of: "Amazon RDS user guide", readIn: "December 2026", pages: "Multi-AZ DB cluster deployments" },
         ],

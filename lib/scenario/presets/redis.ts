@@ -13,7 +13,7 @@ export const redis: readonly Preset[] = [
     title: "Redis with Sentinel",
     plainly: "Redis with Sentinel",
     paragraph:
-      "The primary answers at once and replicates afterwards. Monitors beside the sites watch it: when a quorum of them cannot reach it they elect one among themselves, and that one promotes a replica. Nothing stops the old primary: cut off with its clients, or restarted, it goes on acknowledging by its own configuration. Some seconds after it is back it is told to follow, throws its data away, and those writes are gone.",
+      "The primary acknowledges writes immediately and replicates asynchronously. Sentinels at each site monitor it: when a quorum of them cannot reach it, they elect one Sentinel to promote a replica. There is no fencing, so an old primary that was isolated with its clients, or restarted, keeps acknowledging writes. A few seconds after it reconnects, it is demoted to a replica and discards its data, and those writes are lost.",
     sites: 3,
     cluster: {
       mode: "active-passive",
@@ -28,8 +28,8 @@ export const redis: readonly Preset[] = [
     },
     clients: {
       real: [
-        "The Sentinels are asked in turn, some hundred ms each, and the first answer is believed.",
-        "They are asked again after every lost connection. Jedis gives up an answer after 2 s.",
+        "The client queries the Sentinels in turn, allowing a few hundred ms each, and trusts the first reply.",
+        "It queries them again after every lost connection. Jedis times out a request after 2 s.",
       ],
       sources: [
         { of: "Redis documentation", readIn: "December 2026", pages: "Sentinel client spec" },
@@ -39,44 +39,44 @@ export const redis: readonly Preset[] = [
     realParameters: [
       { name: "down-after-milliseconds", real: "30 000", classroom: "detector.timeoutMs 3000" },
       { name: "quorum", real: "chosen by the operator; 2 of 3 here", classroom: "monitors.quorum 2" },
-      { name: "failover-timeout", real: "180 000 ms", classroom: "18 000 ms between two attempts" },
+      { name: "failover-timeout", real: "180 000 ms", classroom: "18 000 ms between attempts" },
       { name: "PING period", real: "1000 ms", classroom: "detector.heartbeatMs 1000" },
       { name: "hello publish period", real: "2000 ms", classroom: "1000 ms" },
       {
-        name: "wait before a stray primary is converted",
+        name: "delay before demoting an old primary",
         real: "4 publish periods, 8 s",
-        classroom: "8 s: the window in which writes are still lost once it is back",
+        classroom: "8 s: writes that it accepts in this window after reconnecting are also lost",
       },
       {
-        name: "a primary that restarts",
-        real: "leads by its own configuration file",
+        name: "restarted primary",
+        real: "comes back as a primary, following its own configuration file",
         classroom: "the same; fencing epoch makes it wait for a new election",
       },
       {
-        name: "a primary that restarts without its data",
-        real: "leads at once, and its replicas copy the emptiness",
-        classroom: "the same, once the monitors have numbered its reign anew: a second or two",
+        name: "primary restarted without its data",
+        real: "comes back as the primary, and its replicas sync the empty dataset",
+        classroom: "the same, after the monitors assign a new epoch (a second or two)",
       },
       {
         name: "SENTINEL get-master-addr-by-name",
-        real: "the first Sentinel that answers is believed",
-        classroom: "route ask-monitors; ask-most-monitors is the careful client",
+        real: "the client trusts the first Sentinel that replies",
+        classroom: "route ask-monitors; ask-most-monitors models a client that checks with a majority",
       },
       { name: "min-replicas-to-write", real: "0 (off)", classroom: "guard.replicas 0" },
       {
         name: "min-replicas-max-lag",
-        real: "10 s; a closed connection counts at once",
+        real: "10 s; a closed connection counts immediately",
         classroom: "guard.maxLagMs 3000; the same",
       },
       {
         name: "replica-priority",
         real: "100",
-        classroom: "equal; the furthest log wins, then the smaller name",
+        classroom: "equal; the most up-to-date replica wins, then the first by name",
       },
     ],
     leavesOut: [
-      "parallel-syncs: all replicas are pointed at the new primary at once.",
-      "Partial resynchronisation by a second replication id: a site that left the history starts from a copy.",
+      "parallel-syncs is not modelled: all replicas switch to the new primary at the same time.",
+      "Partial resynchronisation with a secondary replication id is not modelled: a diverged site does a full resync.",
     ],
     sources: [
       {
@@ -92,7 +92,7 @@ export const redis: readonly Preset[] = [
     title: "Redis Cluster, Valkey Cluster",
     plainly: "Redis Cluster, asynchronous",
     paragraph:
-      "Each shard has a primary, which answers at once from memory and replicates afterwards. The primaries of all shards watch each other: when most of them miss one, they let a replica of it take over. A primary that hears too few of the others stops by itself, after the same time in which it is replaced. What it saved alone until then is lost.",
+      "Each shard has a primary that acknowledges writes from memory and replicates asynchronously. The primaries monitor each other, and when a majority cannot reach one, they authorise one of its replicas to take over. A primary that cannot reach a majority stops accepting writes after the same timeout. Any writes it acknowledged while isolated are lost.",
     sites: 3,
     cluster: {
       mode: "active-passive",
@@ -108,8 +108,8 @@ export const redis: readonly Preset[] = [
     },
     clients: {
       real: [
-        "A client knows a few nodes, asks one of them for the map of slots, and goes to the primary itself.",
-        "After MOVED or a lost connection it asks for the map again.",
+        "A client fetches the slot map from one of a few seed nodes, then connects directly to the primary.",
+        "It refreshes the map after MOVED or a lost connection.",
       ],
       sources: [
         {
@@ -122,28 +122,28 @@ export const redis: readonly Preset[] = [
     realParameters: [
       {
         name: "cluster-node-timeout",
-        real: "15 000 ms: then a primary counts as failed, and one that is cut off stops",
+        real: "15 000 ms, after which a primary is considered failed and an isolated primary stops accepting writes",
         classroom: "detector.timeoutMs 3000, for both",
       },
       {
-        name: "who votes",
-        real: "the primaries of all shards; replicas have no voice",
-        classroom: "monitors in the first three cities, which stand for them",
+        name: "failover voters",
+        real: "the primaries of all shards; replicas do not vote",
+        classroom: "monitors in the first three cities play that role",
       },
       {
-        name: "wait after a cut",
-        real: "5 s before a primary that was shut out takes writes again",
-        classroom: "1 s; until then it hears who has replaced it",
+        name: "rejoin delay after a partition",
+        real: "5 s before a previously isolated primary accepts writes again",
+        classroom: "1 s, during which it learns whether it has been replaced",
       },
       {
         name: "WAIT replicas ms",
-        real: "after a write: how many replicas have received it. It refuses nothing and undoes nothing",
-        classroom: "ack semi comes nearest: one replica, or time is up",
+        real: "reports how many replicas have received a write; it never rejects or rolls back the write",
+        classroom: "ack semi is the closest match: wait for one replica or a timeout",
       },
       {
         name: "appendonly",
-        real: "no: nothing is on a disk; with it everysec",
-        classroom: "every write is on the primary's disk; ack off is everysec",
+        real: "no: writes are not logged to disk; everysec when enabled",
+        classroom: "every write is flushed on the primary; ack off corresponds to everysec",
       },
       {
         name: "min-replicas-to-write",
@@ -152,14 +152,14 @@ export const redis: readonly Preset[] = [
       },
       {
         name: "READONLY",
-        real: "a replica shows its data only to a connection that asked for it",
-        classroom: "readFrom primary; local is READONLY",
+        real: "a replica serves reads only on connections that opt in",
+        classroom: "readFrom primary; local corresponds to READONLY",
       },
     ],
     leavesOut: [
-      "One shard is shown; a cluster has several, and by default none of them serves while one has no primary (cluster-require-full-coverage).",
-      "cluster-replica-validity-factor: a replica that was away for too long does not stand for election.",
-      "The slots of keys, and moving them.",
+      "The lab models one shard. A real cluster has several, and by default all of them stop serving if any has no primary (cluster-require-full-coverage).",
+      "cluster-replica-validity-factor, which stops a long-disconnected replica from standing for election, is not modelled.",
+      "Hash slots and resharding are not modelled.",
     ],
     sources: [
       { of: "Valkey", version: "9.0", pages: "cluster specification, WAIT, WAITAOF" },
@@ -168,18 +168,18 @@ export const redis: readonly Preset[] = [
     documented: [
       {
         ...{ fault: "crash", inside: "refused", world: "saved" },
-        text: "Most primaries agree that it failed, and a replica of its shard takes over.",
+        text: "A majority of primaries agree that it has failed, and one of its replicas is promoted.",
         sources: redisCluster,
       },
       {
         ...{ fault: "isolate", inside: "refused", world: "saved" },
-        text: "It hears no majority of the primaries, and stops after cluster-node-timeout (CLUSTERDOWN). What it saved until then is lost.",
+        text: "The primary cannot reach a majority of primaries and stops after cluster-node-timeout (CLUSTERDOWN). Writes that it acknowledged while isolated are lost.",
         isLossy: true,
         sources: redisCluster,
       },
       {
         ...{ fault: "alone", inside: "refused", world: "refused" },
-        text: "With the primaries of two other shards gone it is in the minority, and stops.",
+        text: "With the other two shards' primaries down, it is in the minority and stops serving.",
         sources: redisCluster,
       },
     ],

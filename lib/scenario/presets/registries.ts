@@ -20,7 +20,7 @@ export const registries: readonly Preset[] = [
     title: "Apache ZooKeeper",
     plainly: "ZooKeeper, local reads",
     paragraph:
-      "A majority agrees on every write, and any server answers reads from its own data, which may be old. What it promises is order: a session never goes back in time, on another server neither, and sees its own writes. A server that hears no leader closes its connections and serves nobody, so whoever is on the smaller side can not even read.",
+      "A majority commits every write, and any server serves reads from its local data, which may be stale. ZooKeeper guarantees ordering: a session gets read-your-writes and monotonic reads, even if it moves to another server. A server that loses contact with the leader closes its connections, so clients on the minority side of a network partition cannot even read.",
     sites: 3,
     cluster: {
       mode: "consensus",
@@ -31,8 +31,8 @@ export const registries: readonly Preset[] = [
     driver: { route: "sticky" },
     clients: {
       real: [
-        "A client knows all servers and is connected to one. After two thirds of its session time-out (4 to 40 s) in silence it tries the next.",
-        "What was under way then ends as ConnectionLoss: perhaps done, perhaps not. The library does not ask again.",
+        "A client knows all the servers and connects to one. If it gets no response for two thirds of its session timeout (4 to 40 s), it tries the next.",
+        "In-flight requests then fail with ConnectionLoss and may or may not have been applied. The library does not retry them.",
       ],
       sources: [
         { of: "Apache ZooKeeper", version: "3.9.5", pages: "ClientCnxn.java" },
@@ -47,30 +47,31 @@ export const registries: readonly Preset[] = [
       },
       {
         name: "syncLimit",
-        real: "5 ticks of silence, 10 s, and a server looks for a new leader",
-        classroom: "detector.timeoutMs 3000, then as much again at random",
+        real: "a server looks for a new leader after 5 ticks (10 s) without contact",
+        classroom: "detector.timeoutMs 3000, randomised up to twice that",
       },
       {
         name: "reads",
-        real: "at the server that the client is connected to; sync() first brings that up to the leader",
-        classroom: "readFrom token: here, once it shows what the session has seen, else at the leader",
+        real: "served by the connected server; calling sync() first makes it catch up with the leader",
+        classroom:
+          "readFrom token: served locally once the site has caught up with the session, otherwise by the leader",
       },
       {
         name: "readonlymode.enabled",
-        real: "false: a server without a majority refuses reads too",
+        real: "false: a server without a majority also rejects reads",
         classroom: "raft.closeAlone true",
       },
       {
         name: "peerType=observer",
-        real: "a server that has everything and no vote",
-        classroom: "raft.voters: the first so many cities vote, the others learn",
+        real: "a full replica that does not vote",
+        classroom: "raft.voters: that many cities are voters, starting from the first; the rest are learners",
       },
-      { name: "forceSync", real: "yes: on the disk before it counts", classroom: "the same" },
+      { name: "forceSync", real: "yes: flushed to disk before it is acknowledged", classroom: "the same" },
     ],
     leavesOut: [
-      "ZooKeeper's protocol is Zab, which elects whoever has the latest write at once; here Raft does. What clients can observe is the same.",
-      "Sessions that run out, and with them the ephemeral nodes and the locks that are made of them.",
-      "Watches, and changes of several nodes at once.",
+      "ZooKeeper uses Zab, which immediately elects the server with the latest write; the lab uses Raft. Clients observe the same behaviour.",
+      "Session expiry, ephemeral nodes and the locks built on them are not modelled.",
+      "Watches and multi-node updates are not modelled.",
     ],
     sources: [
       {
@@ -83,27 +84,27 @@ export const registries: readonly Preset[] = [
     documented: [
       {
         ...{ fault: "crash", inside: "refused", world: "saved" },
-        text: "The others elect a leader, and clients try the next server of their list.",
+        text: "The other servers elect a leader, and clients try the next server on their list.",
         sources: zookeeperFailures,
       },
       {
         ...{ fault: "isolate", inside: "refused", world: "saved" },
-        text: "Without a majority it closes its clients' connections, readers' too.",
+        text: "Without a majority, the server closes all client connections, including those that only read.",
         sources: zookeeperFailures,
       },
       {
         ...{ fault: "alone", inside: "refused", world: "refused" },
-        text: "One of three serves nobody.",
+        text: "One server out of three is not a majority, so it serves no requests.",
         sources: zookeeperFailures,
       },
     ],
   },
   {
     name: "consul",
-    title: "Consul, stale reads (as its DNS answers)",
+    title: "Consul, stale reads (the DNS default)",
     plainly: "Consul, stale reads",
     paragraph:
-      "A majority agrees on every write, and every server answers reads from its own data, with a leader or without one. Mostly that is a few milliseconds old. In a cut the smaller side goes on showing what it last heard, older and older, while it can change nothing. Whoever must not read the past asks for another mode.",
+      "A majority commits every write, and every server serves reads from its local data, even with no leader. Reads are usually only a few milliseconds stale. During a network partition, the minority side cannot write but keeps serving increasingly stale data. Clients that need fresh reads must request a stronger consistency mode.",
     sites: 3,
     cluster: {
       mode: "consensus",
@@ -114,8 +115,8 @@ export const registries: readonly Preset[] = [
     driver: { route: "round-robin" },
     clients: {
       real: [
-        "A client asks the agent on its own machine, which turns to another server when one does not answer.",
-        "DNS answers are not to be cached (a time to live of 0 s), unless somebody says so.",
+        "A client queries its local agent, which fails over to another server if one does not respond.",
+        "By default, DNS responses are not cached (a TTL of 0 s).",
       ],
       sources: [{ of: "Consul documentation", readIn: "December 2026", pages: "architecture, DNS caching" }],
     },
@@ -123,7 +124,8 @@ export const registries: readonly Preset[] = [
       {
         name: "consistency mode",
         real: "stale for DNS (dns_config.allow_stale, since 0.7), default for HTTP",
-        classroom: "readFrom local; default is readFrom primary, and consistent adds raft.reads read-index",
+        classroom:
+          "readFrom local; default corresponds to readFrom primary, and consistent adds raft.reads read-index",
       },
       {
         name: "dns_config.max_stale",
@@ -132,24 +134,24 @@ export const registries: readonly Preset[] = [
       },
       {
         name: "X-Consul-LastContact",
-        real: "how long ago this server heard the leader, with each HTTP answer",
-        classroom: "the lab counts old reads itself",
+        real: "time since the server last heard from the leader, sent with each HTTP response",
+        classroom: "the lab counts stale reads directly",
       },
       {
         name: "raft_multiplier",
-        real: "5: a leader is missed after 5 s, then as much again at random; 1 in production",
+        real: "5: an election timeout of 5 s, randomised up to twice that; 1 in production",
         classroom: "detector.timeoutMs 5000",
       },
       {
         name: "rpc_hold_timeout",
-        real: "7 s: so long a request waits for a leader",
-        classroom: "writeAt forward: until the client gives up",
+        real: "7 s: how long a request waits for a leader",
+        classroom: "writeAt forward: until the client times out",
       },
     ],
     leavesOut: [
-      "Agents beside each application, which pass requests on and remember answers.",
-      "Health checks, sessions and locks.",
-      "One data centre of Consul is shown; each further one has a log of its own.",
+      "Client agents, which run alongside each application to forward requests and cache responses, are not modelled.",
+      "Health checks, sessions and locks are not modelled.",
+      "The lab models one Consul data centre. Each additional one has its own log.",
     ],
     sources: [
       {
@@ -162,20 +164,20 @@ export const registries: readonly Preset[] = [
     documented: [
       {
         ...{ fault: "crash", inside: "refused", world: "saved" },
-        text: "The others elect a leader; agents turn to another server.",
+        text: "The other servers elect a leader, and agents switch to another server.",
         sources: consulModes,
       },
       {
         ...{ fault: "isolate", inside: "refused", world: "saved" },
-        text: "A write waits 7 s for a leader and is then refused (No cluster leader). Stale reads go on.",
+        text: "A write waits 7 s for a leader and is then rejected (No cluster leader). Stale reads continue.",
         sources: consulModes,
-        inLab: { inside: "no answer", why: "Here it waits until its client gives up." },
+        inLab: { inside: "no answer", why: "Here the write waits until the client times out." },
       },
       {
         ...{ fault: "alone", inside: "refused", world: "refused" },
-        text: "One of three has no leader, and answers stale reads only.",
+        text: "One server out of three cannot elect a leader, so it serves only stale reads.",
         sources: consulModes,
-        inLab: { inside: "no answer", why: "Here it waits until its client gives up." },
+        inLab: { inside: "no answer", why: "Here the write waits until the client times out." },
       },
     ],
   },

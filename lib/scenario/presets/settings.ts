@@ -30,20 +30,20 @@ export const settings: readonly Setting[] = [
     values: [
       {
         ...{ value: "off", patch: { ack: "off" }, lost: { crash: "yes", "cut off": "yes" } },
-        means: "answered before it is on any disk",
+        means: "acknowledged before the write reaches any disk",
       },
       {
         ...{ value: "local", patch: { ack: "async" }, lost: { "cut off": "yes" } },
-        means: "on the leader's disk; without a synchronous standby on means the same",
+        means: "flushed to the primary's disk; the same as “on” when there is no synchronous standby",
       },
       {
         ...{ value: "remote_write", patch: { ack: "remote-write" }, lost: safe },
-        means: "a standby has it, though not on its disk",
+        means: "received by a standby, but not flushed to its disk",
       },
-      { value: "on", patch: { ack: "sync" }, lost: safe, means: "on a standby's disk; the default" },
+      { value: "on", patch: { ack: "sync" }, lost: safe, means: "flushed to a standby's disk (default)" },
       {
         ...{ value: "remote_apply", patch: { ack: "remote-apply" }, lost: safe },
-        means: "shown to readers of a standby",
+        means: "applied on a standby and visible to its readers",
       },
     ],
     sources: [{ of: "PostgreSQL", version: "18", pages: "write-ahead log settings" }],
@@ -54,11 +54,11 @@ export const settings: readonly Setting[] = [
     values: [
       {
         ...{ value: "1", patch: { ack: "async" }, lost: { "cut off": "yes" } },
-        means: "the leader has it",
+        means: "the leader has the record",
       },
       {
         ...{ value: "all", patch: { ack: "remote-write" }, lost: safe },
-        means: "every copy in sync has it; the default since 3.0",
+        means: "every in-sync replica has the record (default since 3.0)",
       },
     ],
     sources: [{ of: "Apache Kafka", version: "4.1", pages: "producer configuration" }],
@@ -69,11 +69,11 @@ export const settings: readonly Setting[] = [
     values: [
       {
         ...{ value: "1", patch: { guard: { replicas: 0 } }, lost: safe },
-        means: "a leader that is alone goes on; the default",
+        means: "the leader accepts writes with no other in-sync replica (default)",
       },
       {
         ...{ value: "2", patch: { guard: { replicas: 1 } }, lost: safe },
-        means: "a leader that is alone refuses",
+        means: "the leader rejects writes if no other replica is in sync",
       },
     ],
     sources: [{ of: "Apache Kafka", version: "4.1", pages: "topic configuration" }],
@@ -84,11 +84,12 @@ export const settings: readonly Setting[] = [
     values: [
       {
         ...{ value: "false", patch: { sync: { unclean: false } }, lost: safe },
-        means: "nobody leads until a copy is back that was in sync; the default",
+        means: "no leader is elected until an in-sync replica returns (default)",
       },
       {
         ...{ value: "true", patch: { sync: { unclean: true } }, lost: safe },
-        means: "if no copy in sync is left, another one leads, and what it lacks is lost",
+        means:
+          "an out-of-sync replica is elected if no in-sync one is left, and the records it missed are lost",
       },
     ],
     sources: [{ of: "Apache Kafka", version: "4.1", pages: "broker configuration" }],
@@ -99,11 +100,11 @@ export const settings: readonly Setting[] = [
     values: [
       {
         ...{ value: "0", patch: { sync: { strict: false } }, lost: safe },
-        means: "a primary that is alone goes on; the default",
+        means: "the primary keeps committing without a secondary (default)",
       },
       {
         ...{ value: "1", patch: { sync: { strict: true } }, lost: safe },
-        means: "nothing is committed without a secondary in step",
+        means: "commits require a synchronised secondary",
       },
     ],
     sources: [
@@ -116,16 +117,16 @@ export const settings: readonly Setting[] = [
     values: [
       {
         ...{ value: "none", patch: { ack: "async" }, lost: { "cut off": "yes" } },
-        means: "the primary has it; the default",
+        means: "the primary has the write (default)",
       },
       {
         ...{ value: "WAIT 1", patch: { ack: "remote-write", sync: one() }, lost: { "cut off": "no" } },
         means:
-          "a replica has received it. Where none does in time the write stands, and its client knows only that",
+          "a replica has received the write. On timeout the write is not rolled back, and the client learns only that no replica confirmed it",
       },
       {
         ...{ value: "WAITAOF 1 1", patch: { ack: "sync", sync: one() }, lost: { "cut off": "no" } },
-        means: "on the disks of the primary and of a replica; else as with WAIT",
+        means: "flushed to disk on the primary and one replica; otherwise like WAIT",
       },
     ],
     sources: [{ of: "Valkey", version: "9.0", pages: "WAIT, WAITAOF" }],
@@ -136,11 +137,11 @@ export const settings: readonly Setting[] = [
     values: [
       {
         ...{ value: "local", patch: { raft: { reads: "lease" } }, stale: { calm: "no" } },
-        means: "the primary answers from its own data; the default",
+        means: "the primary reads its local data (default)",
       },
       {
         ...{ value: "linearizable", patch: { raft: { reads: "read-index" } }, stale: { calm: "no" } },
-        means: "the primary first makes sure that it still is one",
+        means: "the primary first confirms that it is still the primary",
       },
     ],
     sources: [{ of: "MongoDB manual", readIn: "December 2026", pages: "read concern" }],
@@ -155,7 +156,7 @@ export const settings: readonly Setting[] = [
           patch: { readFrom: "primary", raft: { reads: "lease" } },
           stale: { calm: "no" },
         },
-        means: "the leader answers by its lease; the default of the HTTP API",
+        means: "the leader serves reads under its lease (default for the HTTP API)",
       },
       {
         ...{
@@ -163,7 +164,7 @@ export const settings: readonly Setting[] = [
           patch: { readFrom: "primary", raft: { reads: "read-index" } },
           stale: { calm: "no" },
         },
-        means: "the leader first asks a majority",
+        means: "the leader first checks with a majority",
       },
       {
         ...{
@@ -171,7 +172,7 @@ export const settings: readonly Setting[] = [
           patch: { readFrom: "local", raft: { reads: "lease" } },
           stale: { "cut off": "yes" },
         },
-        means: "any server answers, with a leader or without; the default of DNS",
+        means: "any server can serve reads, even with no leader (default for DNS)",
       },
     ],
     sources: [{ of: "Consul documentation", readIn: "December 2026", pages: "consistency modes" }],

@@ -11,5 +11,5 @@ type Month = "August" | "December";
 /** "PostgreSQL 18: libpq, connection strings". */
 export function sourceWords(source: Source): string {
   if ("version" in source) return `${source.of} ${source.version}: ${source.pages}`;
-  return `${source.of}, read in ${source.readIn}: ${source.pages}`;
+  return `${source.of}, accessed ${source.readIn}: ${source.pages}`;
 }
