@@ -14,7 +14,7 @@ import type { Trial, Tried } from "./price-worker";
 type Figure = { readonly value: string; readonly unit: string };
 
 const vote = ({ voteMs }: Price): Figure =>
-  voteMs === null ? { value: "refused", unit: "" } : { value: String(Math.round(voteMs)), unit: "ms" };
+  voteMs === null ? { value: "rejected", unit: "" } : { value: String(Math.round(voteMs)), unit: "ms" };
 const down = ({ downMs, watchedMs }: Price): Figure => {
   if (downMs === null) return { value: `> ${watchedMs / 1000}`, unit: "s" };
   return { value: downMs === 0 ? "0" : (downMs / 1000).toFixed(1), unit: "s" };
@@ -22,9 +22,9 @@ const down = ({ downMs, watchedMs }: Price): Figure => {
 const lost = ({ lost }: Price): Figure => ({ value: String(lost), unit: "" });
 
 const rows = [
-  { of: vote, what: "for one vote" },
-  { of: down, what: "nobody can write when the first city dies" },
-  { of: lost, what: "saved votes lost" },
+  { of: vote, what: "median write latency" },
+  { of: down, what: "downtime when the first city fails" },
+  { of: lost, what: "acknowledged writes lost" },
 ] as const;
 
 /** What a configuration costs beside the one that runs, and what it promises. */
@@ -43,11 +43,11 @@ export function CostPanel({
   const [before, after] = [priceOf(present), priceOf(wanted)];
   return (
     <aside
-      aria-label="Costs and promises"
+      aria-label="Trade-offs and guarantees"
       className="flex flex-col gap-6 border-line bg-surface px-6 pt-6 pb-4 max-lg:border-t lg:min-h-0 lg:overflow-y-auto lg:border-l lg:px-8 lg:pt-8"
     >
       <section>
-        <h2 className="text-lead font-strong tracking-[-0.03em]">What that costs</h2>
+        <h2 className="text-lead font-strong tracking-[-0.03em]">Trade-offs</h2>
         <dl className="mt-2 divide-y divide-line">
           {rows.map(({ of, what }) => (
             <div key={what} className="flex flex-col-reverse py-3">
@@ -60,12 +60,12 @@ export function CostPanel({
         </dl>
         <p className="mt-1 text-caption text-muted">
           {after === null
-            ? "This cannot be tried among these cities."
-            : "Tried out by this computer: the first city is cut off, then dies."}
+            ? "This configuration cannot run on these cities."
+            : "Simulated in your browser: the first city is isolated, then crashes."}
         </p>
       </section>
       <section>
-        <h2 className="text-lead font-strong tracking-[-0.03em]">What it promises</h2>
+        <h2 className="text-lead font-strong tracking-[-0.03em]">Guarantees</h2>
         <ul className="mt-2 text-lg font-medium">
           {promisesOf(wanted).map(({ text, isKept }) => (
             <li key={text} className="flex min-h-9 items-center gap-3">
@@ -118,7 +118,7 @@ function Change({
 /** The price of one answer in two short columns. */
 export function PriceTag({ price }: { readonly price: Price | null | undefined }) {
   if (price === undefined) return <span className="text-muted">…</span>;
-  if (price === null) return <span className="text-muted">not here</span>;
+  if (price === null) return <span className="text-muted">unavailable</span>;
   const { value, unit } = vote(price);
   return (
     <span className="flex gap-4 whitespace-nowrap max-lg:text-note max-lg:text-muted">
@@ -144,30 +144,24 @@ export function promisesOf(cluster: Cluster): readonly PromiseLine[] {
   return [
     line(
       survives,
-      isInOnePlace ? "A saved vote survives, if its city does" : "A saved vote survives",
+      isInOnePlace ? "Writes survive if their city does" : "Acknowledged writes survive",
       // With nothing broken, too: between far cities two votes often cross.
-      hasManyWriters ? "Of two votes at once one is lost" : "A saved vote may be lost",
+      hasManyWriters ? "Conflicting writes are lost" : "Acknowledged writes can be lost",
     ),
     ...(hasManyWriters
       ? [
           line(
             cluster.mode === "active-active" && cluster.merge !== "certify",
             "Every city can always write",
-            "Writes need other cities",
+            "Writes depend on other cities",
           ),
         ]
-      : [
-          line(
-            promises["split-brain"](cluster) === "yes",
-            "One leader at a time",
-            "There may be two leaders",
-          ),
-        ]),
-    line(promises.linearizable(cluster) === "yes", "Reads are never old", "Reads may be old"),
+      : [line(promises["split-brain"](cluster) === "yes", "No split brain", "Split brain is possible")]),
+    line(promises.linearizable(cluster) === "yes", "No stale reads", "Stale reads are possible"),
     line(
       promises["read-your-writes"](cluster) === "yes",
-      "You see your own writes",
-      "Your own write may be missing",
+      "Clients read their own writes",
+      "Clients may miss their own writes",
     ),
   ];
 }

@@ -2,36 +2,36 @@ import { type Cluster, isMergedByFunction } from "@/lib/protocol/cluster";
 import { count, one, type Phrase, type Sentence, type Subject, time } from "./phrase";
 import { route, session } from "./shared-phrases";
 
-const merge = one("What if two cities wrote the same thing?", [
-  ["the later write stays", { merge: "lww" }],
-  ["the later write stays, by a clock that never runs back", { merge: "lww-hlc" }],
-  ["both stay until somebody chooses", { merge: "siblings" }],
-  ["both stay, told apart by one count for all", { merge: "siblings-vv" }],
-  ["both are merged (CRDT)", { merge: "crdt" }],
-  ["both are merged, and no stock is sold twice", { merge: "bounded" }],
-  ["your own rules decide", { merge: "app" }],
-  ["the one edited more often shows, the other is kept", { merge: "revision-tree" }],
-  ["most cities let only the first one through", { merge: "certify" }],
+const merge = one("How are conflicts resolved?", [
+  ["last-write-wins", { merge: "lww" }],
+  ["last-write-wins with hybrid logical clocks", { merge: "lww-hlc" }],
+  ["keeping siblings for the client", { merge: "siblings" }],
+  ["keeping siblings, with one version vector per key", { merge: "siblings-vv" }],
+  ["a CRDT merge", { merge: "crdt" }],
+  ["a CRDT merge with bounded counters", { merge: "bounded" }],
+  ["application rules", { merge: "app" }],
+  ["a revision tree (the longest branch wins)", { merge: "revision-tree" }],
+  ["certification (the first committer wins)", { merge: "certify" }],
 ]);
 
-const order = one("Which of two writes is the later?", [
-  ["the wall clock", { lww: { order: "time" } }],
-  ["Cassandra's order: clock, deletion, greater value", { lww: { order: "cassandra" } }],
-  ["Redis's order: clock, smaller instance", { lww: { order: "redis" } }],
-  ["Cosmos DB's order: deletion, the later", { lww: { order: "cosmos" } }],
-  ["Couchbase's order: more updates, then the clock", { lww: { order: "couchbase" } }],
-  ["Active Directory's order: version, seconds, server", { lww: { order: "active-directory" } }],
-  ["pgactive's order: deletion, then the clock", { lww: { order: "pgactive" } }],
+const order = one("How are writes ordered?", [
+  ["wall-clock time", { lww: { order: "time" } }],
+  ["timestamp, then deletes, then value (Cassandra)", { lww: { order: "cassandra" } }],
+  ["timestamp, then lowest instance id (Redis)", { lww: { order: "redis" } }],
+  ["deletes first, then the later write (Cosmos DB)", { lww: { order: "cosmos" } }],
+  ["update count, then timestamp (Couchbase)", { lww: { order: "couchbase" } }],
+  ["version, then timestamp, then server (Active Directory)", { lww: { order: "active-directory" } }],
+  ["deletes first, then timestamp (pgactive)", { lww: { order: "pgactive" } }],
 ]);
 
-const unit = one("What does a time stamp belong to?", [
+const unit = one("What does a timestamp cover?", [
   ["the whole value", { lww: { unit: "key" } }],
-  ["each field of a record", { lww: { unit: "field" } }],
+  ["one field of a record", { lww: { unit: "field" } }],
 ]);
 
 function compare({ repair }: Cluster): Phrase {
   return time(
-    "How often do cities compare what they have?",
+    "How often does anti-entropy run?",
     repair.antiEntropyMs,
     [200, 60_000],
     [500, 1000, 5000, 30_000],
@@ -43,18 +43,24 @@ function compare({ repair }: Cluster): Phrase {
 function tombstones({ repair: { tombstoneMs } }: Cluster): Sentence {
   const forgotten = typeof tombstoneMs === "number" ? tombstoneMs : 30_000;
   return [
-    "A deletion is forgotten ",
-    one("When is a deletion forgotten?", [
-      ["once every city has seen it", { repair: { tombstoneMs: "stable" } }],
-      ["after a time, whoever has seen it", { repair: { tombstoneMs: forgotten } }],
-      ["never", { repair: { tombstoneMs: "keep" } }],
+    "Tombstones (records of deleted keys) are kept ",
+    one("How long are tombstones kept?", [
+      ["until every city has seen them", { repair: { tombstoneMs: "stable" } }],
+      ["for a fixed grace period", { repair: { tombstoneMs: forgotten } }],
+      ["forever", { repair: { tombstoneMs: "keep" } }],
     ]),
     ...(typeof tombstoneMs === "number"
       ? [
-          ", after ",
-          time("After how long?", tombstoneMs, [0, 31_536_000_000], [3000, 30_000, 600_000], (ms) => ({
-            repair: { tombstoneMs: ms },
-          })),
+          " of ",
+          time(
+            "How long is the grace period?",
+            tombstoneMs,
+            [0, 31_536_000_000],
+            [3000, 30_000, 600_000],
+            (ms) => ({
+              repair: { tombstoneMs: ms },
+            }),
+          ),
         ]
       : []),
     ".",
@@ -63,9 +69,9 @@ function tombstones({ repair: { tombstoneMs } }: Cluster): Sentence {
 
 function silence({ detector }: Cluster): Sentence {
   return [
-    "Each city calls every ",
+    "The heartbeat interval is ",
     time(
-      "How often does a city call?",
+      "What is the heartbeat interval?",
       detector.heartbeatMs,
       [100, 10_000],
       [200, 500, 1000, 2000],
@@ -73,11 +79,11 @@ function silence({ detector }: Cluster): Sentence {
         detector: { heartbeatMs: ms },
       }),
     ),
-    "; ",
-    time("How much silence means dead?", detector.timeoutMs, [800, 60_000], [1000, 3000, 10_000], (ms) => ({
+    " and the failure timeout is ",
+    time("What is the failure timeout?", detector.timeoutMs, [800, 60_000], [1000, 3000, 10_000], (ms) => ({
       detector: { timeoutMs: ms },
     })),
-    " of silence means dead.",
+    ".",
   ];
 }
 
@@ -85,44 +91,52 @@ function silence({ detector }: Cluster): Sentence {
 export function activeActive({ cluster }: Subject): readonly Sentence[] {
   const isCertified = cluster.merge === "certify";
   const rules: Sentence =
-    cluster.merge === "app" ? [" You have ", { kind: "rules", ask: "Which rules?" }, "."] : [];
+    cluster.merge === "app" ? [" You have ", { kind: "rules", ask: "Which merge rules apply?" }, "."] : [];
   return [
     [
       isCertified
-        ? "Every city takes writes, and confirms one once most cities agree."
-        : "Every city takes writes and confirms them at once.",
+        ? "Every city accepts writes and acknowledges them once a majority agrees."
+        : "Every city accepts writes and acknowledges them immediately.",
     ],
-    ["If two cities wrote the same thing, ", merge, ".", ...rules],
-    isCertified ? [] : ["They compare what they have every ", compare(cluster), "."],
-    ["Customers reach ", route(cluster), ". Who moves between cities ", session(cluster), "."],
+    ["Conflicting writes are handled by ", merge, ".", ...rules],
+    isCertified ? [] : ["Cities compare and repair their data (anti-entropy) every ", compare(cluster), "."],
+    ["Clients connect to ", route(cluster), ". They get ", session(cluster), "."],
     silence(cluster),
   ];
 }
 
-const delivery = one("When does a write take effect elsewhere?", [
-  ["as it arrives", { causal: false }],
-  ["after all that its author had seen", { causal: true }],
+const delivery = one("When is a replicated write applied?", [
+  ["on arrival", { causal: false }],
+  ["in causal order", { causal: true }],
 ]);
 
 /** What of many writers few classes change. */
 export function activeActiveFinePrint({ cluster }: Subject): readonly Sentence[] {
   const { merge, lww } = cluster;
   return [
-    merge === "lww" ? ["The later write is told by ", order, ", and a time belongs to ", unit, "."] : [],
-    merge === "lww-hlc" ? ["A time belongs to ", unit, "."] : [],
+    merge === "lww"
+      ? ["Last-write-wins orders writes by ", order, ". Each timestamp covers ", unit, "."]
+      : [],
+    merge === "lww-hlc" ? ["Each timestamp covers ", unit, "."] : [],
     merge === "lww-hlc"
       ? [
-          "A city whose clock is off by more than ",
-          time("How far off may a clock be?", lww.maxOffsetMs ?? 0, [0, 3_600_000], [0, 500, 5000], (ms) => ({
-            lww: { maxOffsetMs: ms === 0 ? null : ms },
-          })),
-          lww.maxOffsetMs === null ? " (no limit) is stopped." : " is stopped.",
+          "The maximum clock offset is ",
+          time(
+            "What is the maximum clock offset?",
+            lww.maxOffsetMs ?? 0,
+            [0, 3_600_000],
+            [0, 500, 5000],
+            (ms) => ({
+              lww: { maxOffsetMs: ms === 0 ? null : ms },
+            }),
+          ),
+          lww.maxOffsetMs === null ? ", which means no limit." : ". A city that exceeds it rejects writes.",
         ]
       : [],
     merge === "certify" ? [] : tombstones(cluster),
     isMergedByFunction(cluster)
-      ? ["A write takes effect after all that its author had seen: your function needs that."]
-      : ["A write takes effect ", delivery, "."],
+      ? ["Replicated writes are applied in causal order, which your merge function requires."]
+      : ["Replicated writes are applied ", delivery, "."],
   ];
 }
 
@@ -133,34 +147,38 @@ export function quorum({ cluster, sites }: Subject): readonly Sentence[] {
   const meets = r + w > copies;
   return [
     [
-      "Everything is kept in ",
-      count("In how many cities is it kept?", n, [1, 12], "cities", (n) => ({ quorum: { n } })),
-      " cities. A write is confirmed once ",
-      count("How many must have a write?", w, [1, Math.max(w, copies)], "cities", (w) => ({ quorum: { w } })),
-      " of them have it; a read asks ",
-      count("How many does a read ask?", r, [1, Math.max(r, copies)], "cities", (r) => ({ quorum: { r } })),
+      "The replication factor is N = ",
+      count("What is the replication factor (N)?", n, [1, 12], "cities", (n) => ({ quorum: { n } })),
+      ". The write quorum is W = ",
+      count("What is the write quorum (W)?", w, [1, Math.max(w, copies)], "cities", (w) => ({
+        quorum: { w },
+      })),
+      " and the read quorum is R = ",
+      count("What is the read quorum (R)?", r, [1, Math.max(r, copies)], "cities", (r) => ({
+        quorum: { r },
+      })),
       scope === "any"
         ? meets
           ? cluster.quorum.sloppy
-            ? ", so a read meets the latest write, unless stand-ins took it."
-            : ", so a read meets the latest write."
-          : ", so a read may miss the latest write."
+            ? ". The quorums overlap, so a read sees the latest write unless that went to fallback cities."
+            : ". The quorums overlap, so a read sees the latest write."
+          : ". The quorums need not overlap, so a read may be stale."
         : ".",
     ],
     [
-      "If one cannot be reached, ",
-      one("What if one cannot be reached?", [
-        ["the others must do", { quorum: { sloppy: false } }],
-        ["a stand-in answers for it", { quorum: { sloppy: true } }],
+      "If a replica is unreachable, requests use ",
+      one("Is the quorum strict or sloppy?", [
+        ["the remaining replicas (strict quorum)", { quorum: { sloppy: false } }],
+        ["a fallback city (sloppy quorum)", { quorum: { sloppy: true } }],
       ]),
-      ". If two cities wrote the same thing, ",
-      one("What if two cities wrote the same thing?", [
-        ["the later write stays", { merge: "lww" }],
-        ["both stay until somebody chooses", { merge: "siblings" }],
+      ". Conflicting writes are handled by ",
+      one("How are conflicts resolved?", [
+        ["last-write-wins", { merge: "lww" }],
+        ["keeping siblings for the client", { merge: "siblings" }],
       ]),
       ".",
     ],
-    ["Customers reach ", route(cluster), ". Who moves between cities ", session(cluster), "."],
+    ["Clients connect to ", route(cluster), ". They get ", session(cluster), "."],
     silence(cluster),
   ];
 }
@@ -170,34 +188,34 @@ export function quorumFinePrint({ cluster }: Subject): readonly Sentence[] {
   const { repair, merge } = cluster;
   return [
     [
-      "It counts who answers ",
-      one("Whose answers count?", [
-        ["anywhere", { quorum: { scope: "any" } }],
-        ["in the same region", { quorum: { scope: "local" } }],
-        ["in every region, most of them", { quorum: { scope: "each" } }],
+      "A quorum is counted ",
+      one("Where is the quorum counted?", [
+        ["across all regions", { quorum: { scope: "any" } }],
+        ["in the local region", { quorum: { scope: "local" } }],
+        ["as a majority in each region", { quorum: { scope: "each" } }],
       ]),
-      ". A read that finds an old copy ",
-      one("What does a read do with an old copy?", [
-        ["leaves it", { repair: { readRepair: "none" } }],
-        ["mends it afterwards", { repair: { readRepair: "async" } }],
-        ["mends it first", { repair: { readRepair: "blocking" } }],
+      ". A read that finds a stale replica ",
+      one("How does read repair work?", [
+        ["does not repair it", { repair: { readRepair: "none" } }],
+        ["repairs it in the background", { repair: { readRepair: "async" } }],
+        ["repairs it before responding", { repair: { readRepair: "blocking" } }],
       ]),
       ".",
     ],
     [
-      "Writes for a city that is away are kept for ",
+      "Hints (writes held for an unreachable city) are kept for ",
       time(
-        "For how long are they kept?",
+        "How long are hints kept?",
         repair.hintMs,
         [0, 3_600_000],
         [0, 3000, 10_000, 60_000],
         (hintMs) => ({ repair: { hintMs } }),
       ),
-      ". Cities compare what they have every ",
+      ". Cities compare and repair their data (anti-entropy) every ",
       compare(cluster),
       ".",
     ],
-    merge === "lww" ? ["A time belongs to ", unit, "."] : [],
+    merge === "lww" ? ["Each timestamp covers ", unit, "."] : [],
     tombstones(cluster),
   ];
 }

@@ -1,5 +1,6 @@
 import type { Cluster, ClusterPatch } from "@/lib/protocol/cluster";
 import type { City } from "@/lib/scenario/cities";
+import { primaryTerm } from "@/lib/scenario/primary-term";
 import { count, one, type Phrase, type Sentence, type Subject, time } from "./phrase";
 import { route } from "./shared-phrases";
 
@@ -16,14 +17,15 @@ function ack({ cluster, sites }: Subject): Phrase {
     (a, b) => a - b,
   );
   const words = (number: number) => {
-    if (number === 1) return copies === 1 ? "its copy has it too" : "one copy has it too";
-    if (number === copies) return "every copy has it";
-    return number === most ? "most copies have it" : `${number} copies have it`;
+    if (number === 1)
+      return copies === 1 ? "the replica has it (synchronous)" : "one replica has it (synchronous)";
+    if (number === copies) return "every replica has it";
+    return number === most ? "a majority of replicas have it" : `${number} replicas have it`;
   };
-  return one("When is a write confirmed?", [
-    ["the leader has heard it", { ack: "off" }],
-    ["the leader has it", { ack: "async" }],
-    ["one copy has it too, or time is up", { ack: "semi" }],
+  return one("When is a write acknowledged?", [
+    ["the primary has it in memory", { ack: "off" }],
+    ["the primary has it (asynchronous)", { ack: "async" }],
+    ["one replica has it or times out (semi-synchronous)", { ack: "semi" }],
     ...numbers.map((number): [string, ClusterPatch] => [
       words(number),
       {
@@ -34,96 +36,102 @@ function ack({ cluster, sites }: Subject): Phrase {
   ]);
 }
 
-export function readFrom({ readFrom }: Cluster): Phrase {
+export function readFrom({ mode, readFrom }: Cluster): Phrase {
   const lag = typeof readFrom === "object" && "maxLagOps" in readFrom ? readFrom.maxLagOps : 20;
   const pin = typeof readFrom === "object" && "pinMs" in readFrom ? readFrom.pinMs : 2000;
-  return one("Who answers a read?", [
-    ["may answer reads", { readFrom: "local" }],
-    ["leaves reads to the leader", { readFrom: "primary" }],
-    ["answers who has seen nothing newer", { readFrom: "token" }],
-    [`answers reads while at most ${lag} writes behind`, { readFrom: { maxLagOps: lag } }],
-    [`leaves writers to the leader for ${pin / 1000} s`, { readFrom: { pinMs: pin } }],
+  return one("Where are reads served?", [
+    ["serve reads", { readFrom: "local" }],
+    [`leave reads to the ${primaryTerm(mode)}`, { readFrom: "primary" }],
+    ["serve reads once caught up with the session", { readFrom: "token" }],
+    [`serve reads if at most ${lag} writes behind`, { readFrom: { maxLagOps: lag } }],
+    [`serve reads except for ${pin / 1000} s after a client writes`, { readFrom: { pinMs: pin } }],
   ]);
 }
 
 /** The number within the answer above, where it has one. */
-export function readFromAmount({ readFrom }: Cluster): Sentence {
+export function readFromAmount({ mode, readFrom }: Cluster): Sentence {
   if (typeof readFrom !== "object") return [];
   return "maxLagOps" in readFrom
     ? [
-        "Too far behind is more than ",
-        count("How many writes behind?", readFrom.maxLagOps, [0, 10_000], "writes", (maxLagOps) => ({
-          readFrom: { maxLagOps },
-        })),
+        "The maximum replication lag for reads is ",
+        count(
+          "What is the maximum replication lag?",
+          readFrom.maxLagOps,
+          [0, 10_000],
+          "writes",
+          (maxLagOps) => ({
+            readFrom: { maxLagOps },
+          }),
+        ),
         " writes.",
       ]
     : [
-        "Who has written reads at the leader for ",
-        time("For how long?", readFrom.pinMs, [0, 60_000], [1000, 2000, 5000], (pinMs) => ({
+        `After writing, a client reads from the ${primaryTerm(mode)} for `,
+        time("How long are reads pinned?", readFrom.pinMs, [0, 60_000], [1000, 2000, 5000], (pinMs) => ({
           readFrom: { pinMs },
         })),
         ".",
       ];
 }
 
-export const writeAt = one("What does a copy do with a write?", [
-  ["passes writes on", { writeAt: "forward" }],
-  ["sends writers to the leader", { writeAt: "redirect" }],
-  ["refuses writes", { writeAt: "reject" }],
+export const writeAt = one("How do replicas handle writes?", [
+  ["forward writes", { writeAt: "forward" }],
+  ["redirect writes", { writeAt: "redirect" }],
+  ["reject writes", { writeAt: "reject" }],
 ]);
 
-const failover = one("Who decides who leads next?", [
+const failover = one("Who decides on failover?", [
   ["the coordinator", { failover: "lease" }],
   ["the monitors", { failover: "votes" }],
-  ["whoever can ask the copies", { failover: "topology" }],
-  ["each copy for itself", { failover: "peer" }],
-  ["the provider", { failover: "managed" }],
-  ["you, by hand,", { failover: "manual" }],
+  ["an orchestrator", { failover: "topology" }],
+  ["each replica", { failover: "peer" }],
+  ["the cloud provider", { failover: "managed" }],
+  ["an operator", { failover: "manual" }],
   ["nobody", { failover: "none" }],
 ]);
 
 /** How the sentence about the next leader goes on, which depends on who decides. */
 const decides: Readonly<Record<Cluster["failover"], string>> = {
-  lease: " picks the copy that is furthest ahead.",
-  votes: " vote for the copy that is furthest ahead.",
-  topology: " picks the copy that is furthest ahead.",
-  peer: " decides to lead, the first in line before the others.",
-  managed: " picks the copy that is furthest ahead.",
-  manual: " pick the next leader.",
+  lease: " promotes the most up-to-date replica.",
+  votes: " vote to promote the most up-to-date replica.",
+  topology: " promotes the most up-to-date replica.",
+  peer: " can promote itself, in priority order.",
+  managed: " promotes the most up-to-date replica.",
+  manual: " promotes a replica manually.",
   none: " takes over.",
-  raft: " picks the copy that is furthest ahead.",
+  raft: " promotes the most up-to-date replica.",
 };
 
 function fencing({ fencing }: Cluster): Phrase {
   return {
     kind: "several",
-    ask: "What stops the old leader?",
+    ask: "How is the old primary fenced?",
     none: "nothing",
-    joint: " and by ",
+    joint: " and ",
     chosen: fencing,
     options: [
       { value: "lease-request", text: "its lease" },
-      { value: "lease-tick", text: "its lease, looked at now and then" },
-      { value: "epoch", text: "copies that refuse it" },
-      { value: "token", text: "a shared disk that refuses it" },
-      { value: "router", text: "a router that passes it by" },
-      { value: "stonith", text: "switching it off first" },
-      { value: "majority", text: "hearing too few monitors" },
+      { value: "lease-tick", text: "a periodic lease check" },
+      { value: "epoch", text: "epoch numbers" },
+      { value: "token", text: "a fencing token on shared storage" },
+      { value: "router", text: "the router" },
+      { value: "stonith", text: "powering it off (STONITH)" },
+      { value: "majority", text: "losing the monitor majority" },
     ],
     patch: (values) => ({ fencing: values as Cluster["fencing"] }),
   };
 }
 
-const rejoin = one("What does the old leader do when it is back?", [
-  ["drops what nobody has", { rejoin: "rewind" }],
-  ["waits until you let it in", { rejoin: "follow" }],
-  ["copies everything anew", { rejoin: "reinit" }],
-  ["throws everything away", { rejoin: "discard" }],
+const rejoin = one("How does the old primary rejoin?", [
+  ["rewinds its log", { rejoin: "rewind" }],
+  ["waits for an operator", { rejoin: "follow" }],
+  ["rebuilds from a snapshot", { rejoin: "reinit" }],
+  ["discards all its data", { rejoin: "discard" }],
 ]);
 
-const failback = one("Does it lead again?", [
-  ["stays a copy", { failback: "manual" }],
-  ["leads again", { failback: "preempt" }],
+const failback = one("Is failback automatic?", [
+  ["stays a replica", { failback: "manual" }],
+  ["becomes primary again (failback)", { failback: "preempt" }],
 ]);
 
 /** Each copy after the one before it, so that the leader sends to one only. */
@@ -133,18 +141,18 @@ function chainOf(sites: readonly City[]): Record<string, string | null> {
 
 function follows({ sites }: Subject): Phrase {
   const star = Object.fromEntries(sites.slice(1).map(({ id }) => [id, null]));
-  return one("Whom do the copies follow?", [
-    ["the leader", { upstream: star }],
-    ["each other, in a line", { upstream: chainOf(sites) as ClusterPatch["upstream"] }],
+  return one("What is the replication topology?", [
+    ["the primary", { upstream: star }],
+    ["each other, in a chain", { upstream: chainOf(sites) as ClusterPatch["upstream"] }],
   ]);
 }
 
 export const pace = ({ detector: { heartbeatMs, timeoutMs } }: Cluster) =>
   [
-    time("How often does a city call?", heartbeatMs, [100, 10_000], [200, 500, 1000, 2000], (ms) => ({
+    time("What is the heartbeat interval?", heartbeatMs, [100, 10_000], [200, 500, 1000, 2000], (ms) => ({
       detector: { heartbeatMs: ms },
     })),
-    time("How much silence means dead?", timeoutMs, [800, 60_000], [1000, 3000, 10_000, 30_000], (ms) => ({
+    time("What is the failure timeout?", timeoutMs, [800, 60_000], [1000, 3000, 10_000, 30_000], (ms) => ({
       detector: { timeoutMs: ms },
     })),
   ] as const;
@@ -157,28 +165,28 @@ export function activePassive(subject: Subject): readonly Sentence[] {
     cluster.failover === "none"
       ? []
       : [
-          " The old leader is stopped by ",
+          " The old primary is fenced by ",
           fencing(cluster),
-          ". Back again, it ",
+          ". When it rejoins, it ",
           rejoin,
           " and ",
           failback,
           ".",
         ];
   return [
-    ["A write is confirmed once ", ack(subject), "."],
-    ["A copy ", readFrom(cluster), " and ", writeAt, "."],
+    ["A write is acknowledged once ", ack(subject), "."],
+    ["Replicas ", readFrom(cluster), " and ", writeAt, "."],
     [
-      "Each city calls every ",
+      "The heartbeat interval is ",
       heartbeat,
-      "; ",
+      " and the failure timeout is ",
       timeout,
-      " of silence means dead. Then ",
+      ". If the primary fails, ",
       failover,
       decides[cluster.failover],
       ...aftermath,
     ],
-    ["Copies follow ", follows(subject), ". Customers reach ", route(cluster), "."],
+    ["Replicas stream from ", follows(subject), ". Clients connect to ", route(cluster), "."],
   ];
 }
 
@@ -189,7 +197,7 @@ export function activePassiveFinePrint(subject: Subject): readonly Sentence[] {
   return [
     ...(acksWithCopies.includes(cluster.ack) ? waitingSentences : []),
     readFromAmount(cluster),
-    ["Copies ", standby, ". Silence is judged by ", detectorKind, "."],
+    ["Replicas are ", standby, ". Failures are detected by ", detectorKind, "."],
     guardSentence(cluster, copies),
     ...(sites.length > 2 ? [readOnlySentence(subject)] : []),
     cluster.failover === "votes" ? monitorSentence(cluster, sites.length) : [],
@@ -200,82 +208,88 @@ export function activePassiveFinePrint(subject: Subject): readonly Sentence[] {
 
 const waitingSentences: readonly Sentence[] = [
   [
-    "A copy has a write once it ",
-    one("When does a copy have a write?", [
-      ["has received it", { ack: "remote-write" }],
-      ["has it on its disk", { ack: "sync" }],
-      ["shows it to readers", { ack: "remote-apply" }],
+    "A replica confirms a write once it is ",
+    one("When does a replica confirm a write?", [
+      ["received", { ack: "remote-write" }],
+      ["flushed to disk", { ack: "sync" }],
+      ["applied and visible to readers", { ack: "remote-apply" }],
     ]),
-    ". ",
-    one("Which copies count?", [
-      ["The first that are well", { sync: { rule: "first" } }],
-      ["Whichever answer first", { sync: { rule: "any" } }],
-      ["All that keep up", { sync: { rule: "all" } }],
+    ". The primary waits for ",
+    one("Which replicas are synchronous?", [
+      ["the first healthy replicas", { sync: { rule: "first" } }],
+      ["whichever replicas respond first", { sync: { rule: "any" } }],
+      ["all in-sync replicas", { sync: { rule: "all" } }],
     ]),
-    " count. Without enough of them a write ",
-    one("What if there are too few copies?", [
+    ". If too few are available, a write ",
+    one("What if too few replicas are available?", [
       // The client sees a timeout, and the write may still be committed later.
-      ["waits, perhaps without an answer", { sync: { strict: true } }],
-      ["is saved by the leader alone", { sync: { strict: false } }],
+      ["blocks and may time out", { sync: { strict: true } }],
+      ["is acknowledged by the primary alone", { sync: { strict: false } }],
     ]),
     ".",
   ],
   [
-    "If nobody is left who has every saved write, ",
-    one("What if nobody is left who has every write?", [
-      ["nobody leads until one is back", { sync: { unclean: false } }],
-      ["another copy leads, and what it lacks is lost", { sync: { unclean: true } }],
+    "If no surviving replica has every acknowledged write, ",
+    one("Is unclean failover allowed?", [
+      ["failover waits for one to return", { sync: { unclean: false } }],
+      ["a stale replica is promoted and writes are lost", { sync: { unclean: true } }],
     ]),
     ".",
   ],
 ];
 
-const standby = one("How ready is a copy?", [
-  ["are ready at once", { standby: "hot" }],
-  ["are up to date but serve nobody", { standby: "warm" }],
-  ["are restored from files when needed", { standby: "cold" }],
+const standby = one("Are standbys hot, warm or cold?", [
+  ["hot standbys (ready immediately)", { standby: "hot" }],
+  ["warm standbys (up to date, but serving no reads)", { standby: "warm" }],
+  ["cold standbys (restored from archives)", { standby: "cold" }],
 ]);
 
-const detectorKind = one("How is silence judged?", [
-  ["a fixed time", { detector: { kind: "fixed" } }],
-  ["how regular the calls were (Akka's phi)", { detector: { kind: "phi" } }],
-  ["how regular the calls were (Cassandra's phi)", { detector: { kind: "phi-exponential" } }],
-  ["cities that ask each other (SWIM)", { detector: { kind: "swim" } }],
-  ["the lease alone", { detector: { kind: "lease" } }],
-  ["the copies, which are asked", { detector: { kind: "topology" } }],
+const detectorKind = one("How are failures detected?", [
+  ["a fixed timeout", { detector: { kind: "fixed" } }],
+  ["a phi accrual detector (Akka)", { detector: { kind: "phi" } }],
+  ["a phi accrual detector (Cassandra)", { detector: { kind: "phi-exponential" } }],
+  ["peer-to-peer probes (SWIM)", { detector: { kind: "swim" } }],
+  ["lease expiry", { detector: { kind: "lease" } }],
+  ["polling the replicas", { detector: { kind: "topology" } }],
   ["the monitors", { detector: { kind: "monitors" } }],
 ]);
 
 function guardSentence({ guard }: Cluster, copies: number): Sentence {
   const replicas = count(
-    "How many copies must be listening?",
+    "How many replicas must be connected?",
     guard.replicas,
     [0, Math.min(11, copies)],
-    "copies",
+    "replicas",
     (n) => ({ guard: { replicas: n } }),
   );
   const within = time(
-    "Heard from within?",
+    "How recently must they have responded?",
     guard.maxLagMs,
     [0, 3_600_000],
     [1000, 3000, 10_000],
     (maxLagMs) => ({ guard: { maxLagMs } }),
   );
   return guard.replicas === 0
-    ? ["A write needs ", replicas, " copies that listen."]
-    : ["A write needs ", replicas, " copies that were heard within ", within, "."];
+    ? ["To accept writes, the primary needs ", replicas, " connected replicas."]
+    : [
+        "To accept writes, the primary needs ",
+        replicas,
+        " of its replicas to have responded within ",
+        within,
+        ".",
+      ];
 }
 
 function readOnlySentence({ cluster, sites }: Subject): Sentence {
   const heirs = Math.min(cluster.mayLead ?? sites.length, sites.length);
   return [
     "The first ",
-    count("How many cities may lead?", heirs, [1, sites.length], "cities that may lead", (mayLead) => ({
+    count("How many cities can be promoted?", heirs, [1, sites.length], "cities", (mayLead) => ({
       mayLead,
     })),
     heirs < sites.length
-      ? " cities may lead. The others copy them and answer reads, and nobody waits for them."
-      : " cities may lead: all of them.",
+      ? " of the cities can become primary. The rest are asynchronous read replicas."
+      : " cities (all of them) can become primary.",
   ];
 }
 
@@ -286,16 +300,16 @@ function monitorSentence({ monitors }: Cluster, sites: number): Sentence {
     count("How many cities run a monitor?", monitors.count, [1, most], "monitors", (n) => ({
       monitors: { count: n },
     })),
-    " cities run a monitor each; ",
-    count("How many must agree that the leader is dead?", monitors.quorum, [1, most], "monitors", (n) => ({
+    " of the cities run monitors. It takes ",
+    count("What is the monitor quorum?", monitors.quorum, [1, most], "monitors", (n) => ({
       monitors: { quorum: n },
     })),
-    " must agree that the leader is dead, and ",
-    one("Who may replace it?", [
-      ["most of all monitors", { monitors: { majority: true } }],
-      ["these alone", { monitors: { majority: false } }],
+    " of them to declare the primary dead, and ",
+    one("Who authorises a failover?", [
+      ["a majority of all monitors", { monitors: { majority: true } }],
+      ["the same quorum", { monitors: { majority: false } }],
     ]),
-    " replace it.",
+    " to authorise a failover.",
   ];
 }
 
@@ -305,21 +319,21 @@ function storeSentence({ cluster, sites }: Subject): Sentence {
   const present = cluster.store.members.length;
   const isUsual = present === 0 || sizes.some((n) => members(n).join() === cluster.store.members.join());
   return [
-    "Leases are kept by ",
-    one("Who keeps the leases?", [
+    "Leases are stored on ",
+    one("Where are leases stored?", [
       ["the coordinator", { store: { members: [] } }],
       ...sizes.map((n): [string, ClusterPatch] => [
-        `most of the first ${n} cities`,
+        `a majority of the first ${n} cities`,
         { store: { members: members(n) } },
       ]),
       ...(isUsual
         ? []
-        : [[`most of ${present} cities`, { store: { members: cluster.store.members } }] as const]),
+        : [[`a majority of ${present} cities`, { store: { members: cluster.store.members } }] as const]),
     ]),
-    ". A leader that cannot reach them ",
-    one("What does a leader without them do?", [
+    ". A primary that cannot reach the lease store ",
+    one("What if the lease store is unreachable?", [
       ["steps down", { store: { failsafe: false } }],
-      ["goes on while every city agrees", { store: { failsafe: true } }],
+      ["continues while every city confirms it (failsafe)", { store: { failsafe: true } }],
     ]),
     ".",
   ];
@@ -330,9 +344,9 @@ function upstreamSentences({ cluster, sites }: Subject): readonly Sentence[] {
   return sites
     .slice(1)
     .map(({ id, city }) => [
-      `${city} follows `,
-      one(`Whom does ${city} follow?`, [
-        ["the leader", { upstream: { ...cluster.upstream, [id]: null } }],
+      `${city} replicates from `,
+      one(`Where does ${city} replicate from?`, [
+        ["the primary", { upstream: { ...cluster.upstream, [id]: null } }],
         ...sites
           .filter((other) => other.id !== id)
           .map((other): [string, ClusterPatch] => [

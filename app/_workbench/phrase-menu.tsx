@@ -146,7 +146,11 @@ export function OwnAmount({
   const value = Number(typed);
   const isOut = typed !== "" && !(Number.isInteger(value) && value >= least && value <= most);
   const result = typed === "" || isOut ? null : after(subject, phrase.patch(value));
-  const problem = isOut ? `Between ${least} and ${most}.` : result?.ok === false ? result.error : null;
+  const problem = isOut
+    ? `Enter a whole number from ${least} to ${most}.`
+    : result?.ok === false
+      ? result.error
+      : null;
   return (
     <form
       className="flex flex-wrap items-center gap-3 px-4 py-2 text-base"
@@ -156,7 +160,7 @@ export function OwnAmount({
       }}
     >
       <label className="flex items-center gap-3">
-        another number
+        Custom value
         <input
           inputMode="numeric"
           autoComplete="off"
@@ -171,7 +175,7 @@ export function OwnAmount({
         disabled={result?.ok !== true}
         className="font-city underline disabled:text-muted"
       >
-        Take it
+        Set
       </button>
       <p role="status" className="text-note text-muted">
         {problem}

@@ -66,7 +66,7 @@ function same(a: unknown, b: unknown): boolean {
 export function wordsOf(cluster: Cluster, phrase: Phrase): readonly string[] {
   switch (phrase.kind) {
     case "one":
-      return [phrase.answers.find((answer) => isChosen(cluster, answer))?.text ?? "something else"];
+      return [phrase.answers.find((answer) => isChosen(cluster, answer))?.text ?? "a custom setting"];
     case "several": {
       const texts = phrase.options
         .filter(({ value }) => phrase.chosen.includes(value))
@@ -77,7 +77,7 @@ export function wordsOf(cluster: Cluster, phrase: Phrase): readonly string[] {
       return [phrase.tell(phrase.value)];
     case "rules": {
       const { length } = cluster.app.rules;
-      return [length === 1 ? "1 rule of your own" : `${length} rules of your own`];
+      return [length === 1 ? "1 merge rule" : `${length} merge rules`];
     }
   }
 }

@@ -18,10 +18,10 @@ export function RulesEditor({
   const replace = (at: number, rule: AppRule) => onChange(rules.map((each, i) => (i === at ? rule : each)));
   return (
     <fieldset className="min-w-0 sm:col-span-2 xl:col-span-3">
-      <legend className="text-caption font-medium text-muted">The application's rules</legend>
+      <legend className="text-caption font-medium text-muted">Application rules</legend>
       <p className="mt-0.5 max-w-[75ch] text-note">
-        Where two sites wrote a key without knowing of each other, the first rule that names it makes one
-        value of both. What no rule covers stands side by side until somebody settles it on a seat.
+        When two cities write the same key concurrently, the first matching rule merges the values. If no rule
+        matches, both values are kept as siblings until a student resolves them.
       </p>
       <ol className="mt-2 space-y-2">
         {rules.map((rule, at) => (
@@ -68,21 +68,21 @@ function RuleRow({
       <legend className="sr-only">Rule {number}</legend>
       <div className="grid items-end gap-2 sm:grid-cols-[minmax(0,1fr)_minmax(0,1fr)_minmax(0,1.5fr)_auto]">
         <TextField
-          label={`${number}. Key, or beginning and *`}
+          label={`${number}. Key or prefix*`}
           mono
           maxLength={limits.keyChars}
           value={rule.key}
           onChange={(event) => onChange({ ...rule, key: event.target.value })}
         />
         <TextField
-          label="Field of a record, or none"
+          label="Record field (optional)"
           mono
           maxLength={limits.keyChars}
           value={rule.field ?? ""}
           onChange={({ target }) => onChange(target.value === "" ? whole : { ...rule, field: target.value })}
         />
         <SelectField
-          label="Concurrent values become"
+          label="Merge strategy"
           value={rule.rule}
           options={ruleChoices}
           onChange={(event) => {
@@ -101,23 +101,22 @@ function RuleRow({
   );
 }
 
-/** What each rule does, as the end of "concurrent values become". */
 const ruleChoices: readonly { readonly value: AppRule["rule"]; readonly text: string }[] = [
-  { value: "latest", text: "latest: the one written last" },
-  { value: "first", text: "first: the one written first" },
-  { value: "max", text: "max: the greatest number" },
+  { value: "latest", text: "latest: the last value written" },
+  { value: "first", text: "first: the first value written" },
+  { value: "max", text: "max: the largest number" },
   { value: "min", text: "min: the smallest number" },
-  { value: "sum", text: "sum: every change added up" },
-  { value: "union", text: "union: all elements of the lists" },
+  { value: "sum", text: "sum: the total of all changes" },
+  { value: "union", text: "union: the elements of both lists" },
 ];
 
 /** Why a rule of the list cannot be sent, in one sentence; null when it can. */
 export function ruleProblem(rule: AppRule): string | null {
   if (appRuleSchema.safeParse(rule).success) return null;
   if (rule.key === "")
-    return "Name a key, or the beginning of keys and a star: cart* means all that begin with cart.";
-  if (rule.key.length > limits.keyChars) return `A key has at most ${limits.keyChars} characters.`;
-  return `A field has at most ${limits.keyChars} characters.`;
+    return "Enter a key, or a prefix followed by *. For example, cart* matches every key that starts with cart.";
+  if (rule.key.length > limits.keyChars) return `A key can have at most ${limits.keyChars} characters.`;
+  return `A field name can have at most ${limits.keyChars} characters.`;
 }
 
 /** Why a rule of the list would never be asked, in one sentence; null where it may be. */
@@ -130,7 +129,7 @@ function ruleWarning(rules: readonly AppRule[], at: number): string | null {
       ((other.field === rule.field && i < at) || (other.field === undefined && rule.field !== undefined)),
   );
   if (shadowing === -1) return null;
-  return `Rule ${shadowing + 1} decides about these keys already, so this one is never asked.`;
+  return `Rule ${shadowing + 1} already covers these keys, so this rule will never apply.`;
 }
 
 /** True when every key that `narrow` names is one that `wide` names. */

@@ -20,16 +20,16 @@ export function readAloud(subject: Subject): Reading {
   };
 }
 
-/** "In PostgreSQL’s words, synchronous_commit is on." The settings that people know a system by. */
+/** "In PostgreSQL terms, synchronous_commit is on." The settings that people know a system by. */
 function inItsWords(cluster: Cluster): Sentence {
   const system = systemOf(cluster);
   const known = settingsOf(system);
   const speaker = voiceOf(system)?.speaker;
   if (known.length === 0 || speaker === undefined) return [];
   return known.flatMap(({ name, values }, i): Sentence => {
-    const joint = i === 0 ? `In ${speaker}’s words, ` : i === known.length - 1 ? " and " : ", ";
+    const joint = i === 0 ? `In ${speaker} terms, ` : i === known.length - 1 ? " and " : ", ";
     const answers = values.map(({ value, patch }) => ({ text: value, patch }));
-    const phrase = { kind: "one", ask: `Which ${name}?`, answers, isVerbatim: true } as const;
+    const phrase = { kind: "one", ask: `What is ${name} set to?`, answers, isVerbatim: true } as const;
     return [`${joint}${name} is `, phrase, ...(i === known.length - 1 ? ["."] : [])];
   });
 }
@@ -55,23 +55,23 @@ function ofMode(subject: Subject): Reading {
 function single(cluster: Cluster): readonly Sentence[] {
   const [heartbeat, timeout] = pace(cluster);
   return [
-    ["One city holds everything. The others are its customers."],
+    ["One city stores all the data. The others are its clients."],
     [
-      "A write is confirmed once it ",
-      one("When is a write confirmed?", [
-        ["has heard it", { ack: "off" }],
-        ["has it on its disk", { ack: "async" }],
+      "A write is acknowledged once it is ",
+      one("When is a write acknowledged?", [
+        ["in memory", { ack: "off" }],
+        ["flushed to disk", { ack: "async" }],
       ]),
       ".",
     ],
     [
-      "It calls every ",
+      "The heartbeat interval is ",
       heartbeat,
-      "; ",
+      " and the failure timeout is ",
       timeout,
-      " of silence means dead. Then nobody can write until it is back.",
+      ". If the server fails, nobody can write until it recovers.",
     ],
-    ["Customers reach ", route(cluster), "."],
+    ["Clients connect to ", route(cluster), "."],
   ];
 }
 
@@ -80,51 +80,51 @@ function consensus({ cluster, sites }: Subject): readonly Sentence[] {
   const voters = Math.min(cluster.raft.voters ?? sites.length, sites.length);
   return [
     [
-      "A write is confirmed once most of ",
-      count("How many cities vote?", voters, [1, sites.length], "cities that vote", (voters) => ({
+      "A write is acknowledged once a majority of the ",
+      count("How many cities are voters?", voters, [1, sites.length], "voters", (voters) => ({
         raft: { voters },
       })),
       voters < sites.length
-        ? " cities have it. The others learn from them, and decide nothing."
+        ? " voting cities have it. The others are non-voting learners."
         : " cities have it.",
     ],
-    ["A copy ", readFrom(cluster), " and ", writeAt, "."],
+    ["Followers ", readFrom(cluster), " and ", writeAt, "."],
     [
-      "The leader calls every ",
+      "The leader sends a heartbeat every ",
       heartbeat,
-      "; after ",
+      ". Followers start an election after ",
       timeout,
-      " of silence the others elect the next one. A leader that hears no majority ",
-      one("What does a leader do that hears no majority?", [
+      " without one. A leader that cannot reach a majority ",
+      one("What if the leader loses its majority?", [
         ["steps down", { raft: { checkQuorum: true } }],
-        ["stays", { raft: { checkQuorum: false } }],
+        ["remains leader", { raft: { checkQuorum: false } }],
       ]),
       ".",
     ],
-    ["Customers reach ", route(cluster), "."],
+    ["Clients connect to ", route(cluster), "."],
   ];
 }
 
 function consensusFinePrint(cluster: Cluster): readonly Sentence[] {
   return [
     [
-      "Before it answers a read the leader ",
-      one("How does the leader make sure of itself?", [
-        ["asks most cities", { raft: { reads: "read-index" } }],
-        ["trusts its lease", { raft: { reads: "lease" } }],
+      "Before serving a read, the leader ",
+      one("How does the leader validate reads?", [
+        ["checks with a majority (ReadIndex)", { raft: { reads: "read-index" } }],
+        ["checks its lease", { raft: { reads: "lease" } }],
       ]),
-      ". Who wants to lead ",
+      ". A candidate ",
       one("How does an election begin?", [
-        ["first asks whether it could win", { raft: { preVote: true } }],
-        ["stands at once", { raft: { preVote: false } }],
+        ["first checks that it could win (pre-vote)", { raft: { preVote: true } }],
+        ["starts an election immediately", { raft: { preVote: false } }],
       ]),
       ".",
     ],
     [
-      "A city that hears no leader ",
-      one("What does a city do that hears no leader?", [
-        ["shows what it has, if it may answer reads", { raft: { closeAlone: false } }],
-        ["serves nobody", { raft: { closeAlone: true } }],
+      "A follower that cannot reach a leader ",
+      one("What if a follower has no leader?", [
+        ["keeps serving local reads, if enabled", { raft: { closeAlone: false } }],
+        ["rejects all requests", { raft: { closeAlone: true } }],
       ]),
       ".",
     ],

@@ -1,4 +1,5 @@
 import type { Cluster } from "@/lib/protocol/cluster";
+import { primaryTerm } from "@/lib/scenario/primary-term";
 import { count, one, type Phrase, type Sentence, time } from "./phrase";
 
 /** How a customer finds its city. */
@@ -6,18 +7,19 @@ export function route({ mode, route }: Cluster): Phrase {
   const dns = typeof route === "object" && "dnsTtlMs" in route ? route : { dnsTtlMs: 5000 };
   const proxy =
     typeof route === "object" && "proxyCheckMs" in route ? route : { proxyCheckMs: 1000, fall: 3, rise: 2 };
-  const leader = mode === "active-active" || mode === "quorum" ? "the first city" : "the leader";
-  return one("Whom do customers reach?", [
+  const leader =
+    mode === "active-active" || mode === "quorum" ? "the first city" : `the ${primaryTerm(mode)}`;
+  return one("How are clients routed?", [
     [leader, { route: "primary" }],
     ["the nearest city", { route: "local" }],
-    ["each city in turn", { route: "round-robin" }],
-    ["always the same city", { route: "sticky" }],
+    ["each city in turn (round robin)", { route: "round-robin" }],
+    ["the same city every time (sticky)", { route: "sticky" }],
     ["the fastest city", { route: "latency" }],
     ["the fastest healthy city", { route: "gslb" }],
-    ["whom a name server told them", { route: dns }],
-    ["whom a proxy finds healthy", { route: proxy }],
-    ["whom the first monitor names that answers", { route: "ask-monitors" }],
-    ["whom most monitors name", { route: "ask-most-monitors" }],
+    ["the city named in DNS", { route: dns }],
+    ["a proxy with health checks", { route: proxy }],
+    ["the primary named by the first monitor to reply", { route: "ask-monitors" }],
+    ["the primary named by a majority of monitors", { route: "ask-most-monitors" }],
   ]);
 }
 
@@ -26,33 +28,33 @@ export function routeFinePrint({ route }: Cluster): Sentence {
   if (typeof route !== "object") return [];
   if ("dnsTtlMs" in route) {
     return [
-      "Customers remember a name for ",
-      time(
-        "For how long is a name remembered?",
-        route.dnsTtlMs,
-        [0, 60_000],
-        [0, 1000, 5000, 30_000],
-        (ms) => ({
-          route: { dnsTtlMs: ms },
-        }),
-      ),
+      "Clients cache DNS records for ",
+      time("What is the DNS TTL?", route.dnsTtlMs, [0, 60_000], [0, 1000, 5000, 30_000], (ms) => ({
+        route: { dnsTtlMs: ms },
+      })),
       ".",
     ];
   }
   return [
-    "The proxy looks every ",
-    time("How often does the proxy look?", route.proxyCheckMs, [100, 60_000], [500, 1000, 2000], (ms) => ({
-      route: { ...route, proxyCheckMs: ms },
-    })),
-    ", gives a city up after ",
-    count("After how many failures?", route.fall, [1, 10], "failures", (fall) => ({
+    "The proxy runs a health check every ",
+    time(
+      "What is the health check interval?",
+      route.proxyCheckMs,
+      [100, 60_000],
+      [500, 1000, 2000],
+      (ms) => ({
+        route: { ...route, proxyCheckMs: ms },
+      }),
+    ),
+    ". It marks a city down after ",
+    count("How many failed checks mark a city down?", route.fall, [1, 10], "failures", (fall) => ({
       route: { ...route, fall },
     })),
-    " failures and trusts it again after ",
-    count("After how many answers?", route.rise, [1, 10], "answers", (rise) => ({
+    route.fall === 1 ? " failure and up again after " : " failures and up again after ",
+    count("How many successful checks mark a city up?", route.rise, [1, 10], "successes", (rise) => ({
       route: { ...route, rise },
     })),
-    " answers.",
+    route.rise === 1 ? " success." : " successes.",
   ];
 }
 
@@ -60,16 +62,16 @@ export function routeFinePrint({ route }: Cluster): Sentence {
 export function session({ session }: Cluster): Phrase {
   return {
     kind: "several",
-    ask: "What may a person rely on who moves between cities?",
-    none: "may see anything",
+    ask: "Which session guarantees do clients get?",
+    none: "no session guarantees",
     joint: ", ",
     chosen: session,
     options: [
-      { value: "sticky", text: "is kept at one city" },
-      { value: "read-your-writes", text: "sees their own writes" },
-      { value: "monotonic-reads", text: "never reads back in time" },
-      { value: "monotonic-writes", text: "has their writes kept in order" },
-      { value: "writes-follow-reads", text: "writes after what they have read" },
+      { value: "sticky", text: "sticky sessions" },
+      { value: "read-your-writes", text: "read-your-writes" },
+      { value: "monotonic-reads", text: "monotonic reads" },
+      { value: "monotonic-writes", text: "monotonic writes" },
+      { value: "writes-follow-reads", text: "writes-follow-reads" },
     ],
     patch: (values) => ({ session: values as Cluster["session"] }),
   };

@@ -10,17 +10,17 @@ import type { Offer } from "./phrase-menu";
 
 /** A mode with its defaults, which is no product: listed after the systems of that mode. */
 const plain: Readonly<Record<ClusterMode, string>> = {
-  "active-passive": "A leader and its copies",
-  consensus: "Plain Raft",
-  "active-active": "Writers everywhere",
-  quorum: "Plain quorums",
-  single: "One server",
+  "active-passive": "Generic active-passive",
+  consensus: "Generic Raft",
+  "active-active": "Generic active-active",
+  quorum: "Generic quorum",
+  single: "Generic single server",
 };
 
 /** What a cluster is called: the system that it works like, or that it is nobody's but yours. */
 export function systemName(cluster: Cluster): string {
   const preset = systemOf(cluster);
-  return presets.find(({ name }) => name === preset)?.title ?? plainName(cluster) ?? "Your own system";
+  return presets.find(({ name }) => name === preset)?.title ?? plainName(cluster) ?? "Custom system";
 }
 
 /** The name on a heading: what is left out after a comma or in brackets, the sentences under it say. */

@@ -83,13 +83,13 @@ export function Workbench({
                 </div>
               }
             >
-              {systems.length === 0 && <p className="px-4 py-3 text-muted">No system of that name.</p>}
+              {systems.length === 0 && <p className="px-4 py-3 text-muted">No matching systems.</p>}
             </PhraseMenu>
           )}
           <Paragraphs {...page} sentences={main} />
           {finePrint.length > 0 && (
             <details className="mb-4 text-[1.25rem] lg:text-lead">
-              <summary className="w-fit text-base font-city text-text">The fine print</summary>
+              <summary className="w-fit text-base font-city text-text">Advanced settings</summary>
               <div className="pt-3">
                 <Paragraphs {...page} sentences={finePrint} />
               </div>
@@ -103,7 +103,7 @@ export function Workbench({
                 rel="noopener"
                 className="underline underline-offset-4"
               >
-                What the real one does, and where that is written
+                How the real system behaves, with sources
               </a>
             </p>
           )}
@@ -113,7 +113,7 @@ export function Workbench({
       <CostPanel present={present} wanted={wanted} priceOf={priceOf}>
         {isNew && (
           <button type="button" className="mb-2 min-h-10 font-city underline" onClick={() => setDraft(null)}>
-            Leave it as it is
+            Discard changes
           </button>
         )}
         <button
@@ -125,7 +125,7 @@ export function Workbench({
             void use?.(wanted, systemName(wanted)).then((isUsed) => isUsed && setDraft(null));
           }}
         >
-          {isNew || use === null ? "Use it" : "In use"}
+          {isNew || use === null ? "Apply" : "In use"}
         </button>
       </CostPanel>
     </div>
