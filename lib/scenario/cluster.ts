@@ -69,7 +69,7 @@ function startOf({ preset, mode }: ClusterPatch, base: Cluster | undefined): Res
   const row = presets.find((each) => each.name === name);
   if (row !== undefined) return ok(override(plainOf[row.cluster.mode], row.cluster));
   const known = presets.map((each) => each.name).join(", ");
-  return err({ path: jsonPath(["preset"]), expected: `expected a preset of this lab, one of ${known}` });
+  return err({ path: jsonPath(["preset"]), expected: `expected a preset name, one of ${known}` });
 }
 
 function override(start: Cluster, patch: ClusterPatch): Cluster {

@@ -27,18 +27,16 @@ export function possibleFencing(failover: Decider, fencing: Cluster["fencing"]):
 
 const whyAlone: Readonly<Partial<Record<ClusterMode, string>>> = {
   single: "a single site has no replica to wait for",
-  "active-active": "every site acknowledges alone",
-  quorum: "quorum.w says how many sites acknowledge",
-  consensus: "a majority acknowledges, always",
+  "active-active": "each site acknowledges writes locally",
+  quorum: "quorum.w sets how many sites must acknowledge",
+  consensus: "a majority acknowledges every write",
 };
 
 /** Where forgetting a deletion after a time would mean nothing. */
 const whyNoGrace: Readonly<Partial<Record<Cluster["merge"], string>>> = {
-  crdt: "Yjs remembers for good which letters and entries were deleted, and so never takes one back",
-  bounded:
-    "its keys are merged by Yjs, which remembers deletions for good, and its counters are never deleted",
-  "revision-tree":
-    "a deletion is a leaf of the tree, which a document database replicates like any other revision and drops for no clock",
+  crdt: "Yjs keeps the ids of deleted characters and entries permanently",
+  bounded: "its keys use Yjs, which keeps tombstones permanently, and its counters cannot be deleted",
+  "revision-tree": "a deletion is a leaf revision, which replicates like any other and never expires",
 };
 
 const rules: readonly Rule[] = [
@@ -47,7 +45,7 @@ const rules: readonly Rule[] = [
     broken({ mode, session }) {
       const isMany = mode === "active-active" || mode === "quorum";
       return session.length > 0 && !isMany
-        ? `expected no session guarantees in mode ${mode}: readFrom token keeps them where one site writes`
+        ? `expected no session guarantees in mode ${mode}: with a single writer, use readFrom token instead`
         : null;
     },
   },
@@ -55,7 +53,7 @@ const rules: readonly Rule[] = [
     axes: ["session", "merge"],
     broken({ mode, merge, session }) {
       return mode === "active-active" && merge === "certify" && session.length > 0
-        ? "expected no session guarantees with merge certify: one order holds for everybody, and readFrom primary keeps reads up with it"
+        ? "expected no session guarantees with merge certify: writes are already totally ordered; use readFrom primary for fresh reads"
         : null;
     },
   },
@@ -64,7 +62,7 @@ const rules: readonly Rule[] = [
     broken({ mode, session }) {
       const ordered = session.find((each) => each === "monotonic-writes" || each === "writes-follow-reads");
       return mode === "quorum" && ordered !== undefined
-        ? `expected no ${ordered} in mode quorum: versions of different keys travel by themselves, and nobody keeps their order`
+        ? `expected no ${ordered} in mode quorum: keys replicate independently, so order across keys is not preserved`
         : null;
     },
   },
@@ -72,7 +70,7 @@ const rules: readonly Rule[] = [
     axes: ["session", "merge"],
     broken: ({ mode, merge, session }) =>
       mode === "quorum" && merge === "siblings" && session.some((each) => each !== "sticky")
-        ? "expected no session guarantees with merge siblings in mode quorum: a token is a stamp, and versions side by side are not told apart by theirs"
+        ? "expected no session guarantees with merge siblings in mode quorum: session tokens use timestamps, which cannot distinguish siblings"
         : null,
   },
   {
@@ -82,28 +80,30 @@ const rules: readonly Rule[] = [
       merge === "lww" &&
       lww.unit === "field" &&
       session.some((each) => each !== "sticky")
-        ? "expected no session guarantees with lww.unit field in mode quorum: a token is the stamp of a key, and its fields have stamps of their own"
+        ? "expected no session guarantees with lww.unit field in mode quorum: session tokens hold one timestamp per key, not per field"
         : null,
   },
   {
     axes: ["causal", "mode"],
     broken: ({ mode, causal }) =>
       causal && mode !== "active-active"
-        ? `expected causal false in mode ${mode}: only active-active sends on writes whose order could be kept`
+        ? `expected causal false in mode ${mode}: causal delivery applies only to active-active replication`
         : null,
   },
   {
     axes: ["quorum"],
     broken({ quorum: { n, r, w } }) {
       const most = Math.max(r, w);
-      return most > n ? `expected r and w of at most ${n}: each key lives at ${n} sites` : null;
+      return most > n
+        ? `expected r and w of at most ${n}: a quorum cannot exceed the replication factor of ${n}`
+        : null;
     },
   },
   {
     axes: ["merge", "mode"],
     broken: ({ mode, merge }) =>
       mode === "quorum" && merge !== "lww" && merge !== "siblings"
-        ? `expected merge lww or siblings in mode quorum: its sites exchange versions and nothing that ${merge} could merge`
+        ? `expected merge lww or siblings in mode quorum: quorum replicas exchange whole versions, which ${merge} cannot merge`
         : null,
   },
   {
@@ -128,8 +128,8 @@ const rules: readonly Rule[] = [
     broken({ mode, failover }) {
       if ((mode === "consensus") === (failover === "raft")) return null;
       return mode === "consensus"
-        ? "expected failover raft in mode consensus: who leads is agreed by the same votes as the writes"
-        : `expected another failover than raft in mode ${mode}: Raft elects leaders of its own log only`;
+        ? "expected failover raft in mode consensus: the same voters commit writes and elect the leader"
+        : `expected a failover other than raft in mode ${mode}: Raft elections require a Raft log`;
     },
   },
   {
@@ -141,10 +141,10 @@ const rules: readonly Rule[] = [
       if (level === undefined) return null;
       const why =
         level === "stonith"
-          ? "nobody outside the sites could switch one of them off"
+          ? "there is no external controller to power off a site"
           : level === "majority"
-            ? "there are no monitors to be heard"
-            : "there is nobody to grant a lease";
+            ? "this failover method has no monitors"
+            : "this failover method does not use leases";
       return `expected no ${level} with failover ${failover}: ${why}`;
     },
   },
@@ -152,7 +152,7 @@ const rules: readonly Rule[] = [
     axes: ["standby", "ack"],
     broken({ standby, ack }) {
       if (standby !== "cold" || ack === "async" || ack === "off") return null;
-      return `expected ack async or off with a cold standby: it gets a segment now and then and could confirm no write, as ack ${ack} needs`;
+      return `expected ack async or off with a cold standby: a cold standby receives only periodic log segments, so it cannot confirm writes for ack ${ack}`;
     },
   },
   {
@@ -160,7 +160,7 @@ const rules: readonly Rule[] = [
     broken({ standby, upstream }) {
       const isTree = Object.values(upstream).some((each) => each !== null);
       return standby === "cold" && isTree
-        ? "expected no tree of cold standbys: they stream from nobody, so nobody can stream from them"
+        ? "expected no upstreams with cold standbys: cold standbys do not stream, so they cannot cascade"
         : null;
     },
   },
@@ -170,11 +170,11 @@ const rules: readonly Rule[] = [
       if (mode === "active-active" || mode === "quorum" || mode === "single") return null;
       const { kind } = detector;
       if (kind === "topology" && failover !== "topology")
-        return "expected failover topology with detector topology: only its observer asks the replicas";
+        return "expected failover topology with detector topology: only an orchestrator polls the replicas";
       if (kind === "monitors" && failover !== "votes")
-        return "expected failover votes with detector monitors: only there do sites run monitors";
+        return "expected failover votes with detector monitors: sites run monitors only when monitors decide on failover";
       if (kind === "lease" && !withLeases.includes(failover))
-        return `expected another detector than lease with failover ${failover}: there is nobody to grant a lease`;
+        return `expected a detector other than lease with failover ${failover}: this failover method does not use leases`;
       return null;
     },
   },
@@ -183,7 +183,7 @@ const rules: readonly Rule[] = [
     broken({ mode, failback, failover }) {
       const deaf: readonly Decider[] = ["raft", "votes", "manual", "none"];
       return mode === "active-passive" && failback === "preempt" && deaf.includes(failover)
-        ? `expected failback manual with failover ${failover}: it knows no preferred primary`
+        ? `expected failback manual with failover ${failover}: this failover method has no preferred primary`
         : null;
     },
   },
@@ -201,7 +201,7 @@ const rules: readonly Rule[] = [
     broken({ mode, store, failover }) {
       const isUsed = store.members.length > 0 || store.failsafe;
       return isUsed && mode === "active-passive" && failover !== "lease"
-        ? `expected no store with failover ${failover}: only a lease is kept in one`
+        ? `expected no store with failover ${failover}: only lease-based failover uses a lease store`
         : null;
     },
   },
@@ -209,7 +209,7 @@ const rules: readonly Rule[] = [
     axes: ["raft"],
     broken({ mode, raft }) {
       return mode === "consensus" && raft.reads === "lease" && !raft.checkQuorum
-        ? "expected checkQuorum with lease reads: without it a leader never learns that its lease is over"
+        ? "expected checkQuorum with lease reads: lease reads require a leader that steps down when it loses its majority"
         : null;
     },
   },
@@ -225,7 +225,7 @@ const rules: readonly Rule[] = [
     axes: ["detector"],
     broken({ detector: { timeoutMs } }) {
       return timeoutMs < leaseMarginMs + 300
-        ? "expected a timeout of at least 800 ms: a lease is 500 ms shorter than that"
+        ? "expected a timeout of at least 800 ms: the lease must be 500 ms shorter than the failure timeout"
         : null;
     },
   },
@@ -233,7 +233,7 @@ const rules: readonly Rule[] = [
     axes: ["detector"],
     broken({ detector: { heartbeatMs, timeoutMs } }) {
       return heartbeatMs >= timeoutMs
-        ? `expected a timeout longer than a heartbeat: after ${timeoutMs} ms without one every ${heartbeatMs} ms everybody would be dead all the time`
+        ? `expected a timeout longer than the heartbeat interval: a ${timeoutMs} ms timeout with heartbeats every ${heartbeatMs} ms would declare healthy sites dead`
         : null;
     },
   },
@@ -248,7 +248,7 @@ const rules: readonly Rule[] = [
         timeoutMs - leaseMarginMs >= heartbeatMs
       )
         return null;
-      return `expected a lease that lasts from one heartbeat to the next: a timeout of at least ${heartbeatMs + leaseMarginMs} ms`;
+      return `expected a lease that lasts from one heartbeat to the next: the failure timeout must be at least ${heartbeatMs + leaseMarginMs} ms`;
     },
   },
 ];
@@ -280,14 +280,24 @@ export function unfitFor(cluster: Cluster, sites: readonly SiteId[]): Problem | 
   if (mode === "quorum") return unfitQuorum(cluster, sites.length);
   if (mode !== "active-passive") return null;
   if (waits && sync.rule !== "all" && sync.count > heirs)
-    return tooFew(["sync", "count"], sync.count, heirs, "the primary waits for replicas that may succeed it");
+    return tooFew(
+      ["sync", "count"],
+      sync.count,
+      heirs,
+      "there are not enough promotable replicas to wait for",
+    );
   if (guard.replicas > others)
-    return tooFew(["guard", "replicas"], guard.replicas, others, "the guard counts replicas");
+    return tooFew(
+      ["guard", "replicas"],
+      guard.replicas,
+      others,
+      "there are not enough replicas to meet this minimum",
+    );
   if (failover === "votes" && monitors.count > sites.length)
-    return tooFew(["monitors", "count"], monitors.count, sites.length, "each monitor runs on a site");
+    return tooFew(["monitors", "count"], monitors.count, sites.length, "each monitor needs its own site");
   const stranger = store.members.find((site) => !sites.includes(site));
   if (stranger !== undefined) {
-    const expected = `expected sites of this pod, ${sites.join(", ")}: ${stranger} is none of them`;
+    const expected = `expected sites from this cluster (${sites.join(", ")}): ${stranger} is not in the cluster`;
     return { path: jsonPath(["store", "members"]), expected };
   }
   const noTree = whyNoTree(cluster.upstream, sites);
@@ -301,7 +311,10 @@ function unfitQuorum({ quorum: { n, r, w, scope } }: Cluster, sites: number): Pr
   const most = scope === "local" ? owners >> 1 : owners;
   for (const [axis, wanted] of Object.entries({ r, w })) {
     if (wanted <= most) continue;
-    const why = scope === "local" ? "only the sites of one region count" : "each of them answers once";
+    const why =
+      scope === "local"
+        ? "a local quorum counts only the sites in one region"
+        : "each site counts only once towards a quorum";
     return tooFew(["quorum", axis], wanted, most, why);
   }
   return null;
@@ -320,12 +333,12 @@ export function whyNoTree(upstream: Cluster["upstream"], members: readonly SiteI
   ]);
   const stranger = named.find((site) => !members.includes(site));
   if (stranger !== undefined) {
-    return `expected upstreams among the sites of this cluster: ${stranger} is none of them`;
+    return `expected upstreams among the sites of this cluster: ${stranger} is not in the cluster`;
   }
   for (const start of named) {
     const cycle = cycleFrom(upstream, start);
     if (cycle !== null) {
-      return `expected every chain of upstreams to end at the primary: ${cycle.join(" follows ")} and so on`;
+      return `expected every chain of upstreams to end at the primary: ${cycle.join(" follows ")}, which forms a cycle`;
     }
   }
   return null;

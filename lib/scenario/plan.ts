@@ -49,11 +49,11 @@ function citiesOf({ sites }: ScenarioFile): Result<readonly City[], Problem> {
   for (const [i, site] of sites.entries()) {
     const city = typeof site === "string" ? cities.find((each) => each.id === site) : site;
     if (city === undefined) {
-      const expected = "expected a city of the built-in list, or {id, city, lat, lon}";
+      const expected = "expected a built-in city or {id, city, lat, lon}";
       return err({ path: jsonPath(["sites", i]), expected });
     }
     if (found.some((other) => other.id === city.id)) {
-      return err({ path: jsonPath(["sites", i]), expected: "expected each site once" });
+      return err({ path: jsonPath(["sites", i]), expected: "expected each site to appear only once" });
     }
     found.push(city);
   }
@@ -65,7 +65,7 @@ function timelineProblem({ timeline, durationMs }: ScenarioFile, sites: readonly
     if (verb.atMs > durationMs) {
       return {
         path: jsonPath(["timeline", i, "atMs"]),
-        expected: `expected at most durationMs, ${durationMs}`,
+        expected: `expected at most durationMs (${durationMs})`,
       };
     }
     const problem = verbProblem(verb, sites) ?? (verb.do === "op" ? homeProblem(verb, sites) : null);
@@ -78,7 +78,7 @@ function verbProblem(verb: Verb, sites: readonly SiteId[]): Problem | null {
   const stranger = nodesNamed(verb).find((node) => !isOutsider(node) && !sites.includes(node));
   if (stranger !== undefined) return unknownSite(fieldNaming(verb, stranger), sites);
   if ("from" in verb && verb.from === verb.to) {
-    return { path: jsonPath(["to"]), expected: "expected another node than from" };
+    return { path: jsonPath(["to"]), expected: 'expected "to" and "from" to be different nodes' };
   }
   if (verb.do === "partition") {
     const named = verb.groups.flat();
@@ -125,7 +125,7 @@ function trafficProblem({ traffic }: ScenarioFile, sites: readonly SiteId[]): Pr
   }
   const perSec = traffic.reduce((sum, { everyMs }) => sum + 1000 / everyMs, 0);
   if (perSec <= limits.operationsPerSec) return null;
-  const expected = `expected at most ${limits.operationsPerSec} operations a second, found ${Math.round(perSec)}`;
+  const expected = `expected at most ${limits.operationsPerSec} operations per second, found ${Math.round(perSec)}`;
   return { path: jsonPath(["traffic"]), expected };
 }
 
@@ -138,7 +138,7 @@ export function tooLarge({ traffic, durationMs, sites }: Plan): Problem | null {
   const most = Math.floor(limits.operationsAtSites / (sites.length + 2));
   if (count <= most) return null;
   const places = sites.length === 1 ? "one site" : `${sites.length} sites`;
-  const expected = `expected at most ${most} operations with ${places}, found ${count}: a longer everyMs or a shorter time makes fewer`;
+  const expected = `expected at most ${most} operations with ${places}, found ${count}: increase everyMs or shorten the run`;
   return { path: jsonPath(["traffic"]), expected };
 }
 
@@ -149,11 +149,9 @@ export function homeProblem(
 ): Problem | null {
   if (home === undefined) return null;
   const path = jsonPath(["home"]);
-  if (site !== "route") return { path, expected: 'expected a home only where site is "route"' };
+  if (site !== "route") return { path, expected: 'expected home to be set only when site is "route"' };
   const isKnown = sites.includes(home) || cities.some(({ id }) => id === home);
-  return isKnown
-    ? null
-    : { path, expected: "expected a site of this scenario or a city of the built-in list" };
+  return isKnown ? null : { path, expected: "expected a site in this scenario or a built-in city" };
 }
 
 function expectProblem({ expect }: ScenarioFile, sites: readonly SiteId[]): Problem | null {
@@ -167,7 +165,7 @@ function healProblem({ healOnly = [] }: ScenarioFile, sites: readonly SiteId[]):
 }
 
 function unknownSite(path: readonly PropertyKey[], sites: readonly SiteId[]): Problem {
-  return { path: jsonPath(path), expected: `expected a site of this scenario: ${sites.join(", ")}` };
+  return { path: jsonPath(path), expected: `expected a site in this scenario: ${sites.join(", ")}` };
 }
 
 function within(steps: readonly PropertyKey[], { path, expected }: Problem): Problem {

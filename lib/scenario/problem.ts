@@ -61,7 +61,7 @@ function explain(issue: Issue | undefined, at: readonly PropertyKey[]): Problem 
   if (issue === undefined) return { path: jsonPath(at), expected: "expected a valid value" };
   const path = [...at, ...issue.path];
   if (issue.code === "unrecognized_keys") {
-    return { path: jsonPath([...path, issue.keys[0] ?? ""]), expected: "expected no field of this name" };
+    return { path: jsonPath([...path, issue.keys[0] ?? ""]), expected: "expected a known field name" };
   }
   if (issue.code !== "invalid_union" || issue.message !== "Invalid input") {
     return { path: jsonPath(path), expected: sentence(issue.message) };

@@ -41,7 +41,7 @@ const mixSchema = z
   .check(
     z.refine(
       (mix) => Object.values(mix).some((share = 0) => share > 0),
-      "expected at least one share above 0",
+      "expected at least one operation with a weight above 0",
     ),
   );
 
