@@ -2,66 +2,68 @@ import { votersOf } from "../protocol/deciders";
 import { siteCondition } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
 import type { PodPicture } from "../protocol/lab/picture";
+import { primaryTerm } from "../scenario/primary-term";
 import { type Fault, type NameOf, withSite } from "./fault";
 
 /** A site's process is killed; its disk is kept, or lost with it. */
 export const crash: Fault<"crash"> = {
   means:
-    "The site stops without warning. With `graceful` a primary first releases its lease, as it does when its tab is closed.",
+    "Stops the site abruptly. With `graceful`, a primary first releases its lease, as it does when its tab is closed.",
   ...{ does: "interrupts", inject: null },
-  ahead: ({ site, disk }, who) => (disk === "lost" ? `Burn ${who(site)}’s disk` : `Crash ${who(site)}`),
+  ahead: ({ site, disk }, who) => (disk === "lost" ? `Destroy ${who(site)}’s disk` : `Crash ${who(site)}`),
   done: ({ site }, nameOf) => `${nameOf(site)} crashed`,
   follows: ({ site }, pod, nameOf) => afterLoss(pod, site, "is down", nameOf),
 };
 
 export const restart: Fault<"restart"> = {
-  means: "The site starts again, with the disk that it has.",
+  means: "Restarts the site from the data on its disk.",
   ...{ does: "repairs", inject: null },
-  ahead: ({ site }, who) => `Start ${who(site)} again`,
+  ahead: ({ site }, who) => `Restart ${who(site)}`,
   done: ({ site }, nameOf) => `${nameOf(site)} restarted`,
   follows: ({ site }, _, nameOf) => afterReturn(site, nameOf),
 };
 
 /** A site handles nothing, as a process that swaps or collects garbage; with `forMs` it goes on by itself. */
 export const pause: Fault<"pause"> = {
-  means: "Nothing is handled there; its inbox grows, and time goes on.",
+  means: "Pauses the site's process. Incoming messages queue up and its clock keeps running.",
   does: "interrupts",
   inject: (faults, { site }) => withSite(faults, site, { paused: true }),
   repair: (site, { paused }) => (paused ? { do: "resume", site } : null),
-  ahead: ({ site }, who) => `Freeze ${who(site)}`,
-  done: ({ site }, nameOf) => `${nameOf(site)} frozen`,
-  follows: ({ site }, pod, nameOf) => afterLoss(pod, site, "is frozen", nameOf),
+  ahead: ({ site }, who) => `Pause ${who(site)}`,
+  done: ({ site }, nameOf) => `${nameOf(site)} paused`,
+  follows: ({ site }, pod, nameOf) => afterLoss(pod, site, "is paused", nameOf),
 };
 
 export const resume: Fault<"resume"> = {
-  means: "The site goes on, with what waits in its inbox.",
+  means: "Resumes a paused site, which then processes its queued messages.",
   does: "repairs",
   inject: (faults, { site }) => withSite(faults, site, { paused: false }),
-  ahead: ({ site }, who) => `Wake ${who(site)}`,
-  done: ({ site }, nameOf) => `${nameOf(site)} goes on`,
+  ahead: ({ site }, who) => `Resume ${who(site)}`,
+  done: ({ site }, nameOf) => `${nameOf(site)} resumed`,
   follows: ({ site }, _, nameOf) => afterReturn(site, nameOf),
 };
 
 function afterReturn(site: SiteId, nameOf: NameOf): string {
-  return `${nameOf(site)} first learns what it has missed.`;
+  return `${nameOf(site)} first catches up on the writes it missed.`;
 }
 
 function afterLoss(pod: PodPicture, site: SiteId, how: string, nameOf: NameOf): string {
   const { view, sites } = pod;
   const city = nameOf(site);
   const { mode, failover, detector } = view.cluster;
-  if (sites.length === 1)
-    return `${city} ${how}, and it was the only one: nobody can write until it is back.`;
-  if (mode === "active-active" || mode === "quorum") return `${city} ${how}. Everybody else goes on writing.`;
+  const role = primaryTerm(mode);
+  if (sites.length === 1) return `${city} ${how}. It has no replica, so nobody can write until it recovers.`;
+  if (mode === "active-active" || mode === "quorum")
+    return `${city} ${how}. The other cities keep accepting writes.`;
   if (view.primary !== site) {
     return view.primary === null
-      ? `${city} ${how}. Nobody leads, so nobody can write.`
-      : `${city} ${how}. ${nameOf(view.primary)} still leads. ${goesOnWords(pod)}`;
+      ? `${city} ${how}. There is no ${role}, so nobody can write.`
+      : `${city} ${how}. ${nameOf(view.primary)} is still the ${role}. ${goesOnWords(pod)}`;
   }
   if (failover === "manual" || failover === "none")
-    return `${city} ${how}, and it led: nobody can write until you let another city lead.`;
+    return `${city} ${how}. It was the ${role}, so nobody can write until you promote another city.`;
   const seconds = Math.round(detector.timeoutMs / 1000);
-  return `${city} ${how}, and it led: nobody can write until it has been missed for about ${seconds} s and another city leads.`;
+  return `${city} ${how}. It was the ${role}, so nobody can write until the failure is detected (about ${seconds} s) and another city takes over.`;
 }
 
 /** Whether a leader that is still there can go on without this city. */
@@ -73,10 +75,10 @@ function goesOnWords({ view, sites, faults }: PodPicture): string {
       ({ id, status }) => voters.includes(id) && status !== "dead" && !siteCondition(faults, id).paused,
     );
     return 2 * left.length > voters.length
-      ? `${left.length} of the ${voters.length} that decide are left, so writes go on.`
-      : `Only ${left.length} of the ${voters.length} that decide are left, so nobody can write.`;
+      ? `With ${left.length} of ${voters.length} voters up, it still has a majority, so writes continue.`
+      : `With only ${left.length} of ${voters.length} voters up, it has no majority, so nobody can write.`;
   }
   return ack === "off" || ack === "async"
-    ? "It waits for no copy, so writes go on."
-    : "Writes go on as soon as enough other copies answer.";
+    ? "Replication is asynchronous, so writes continue."
+    : "Writes continue once enough other replicas respond.";
 }

@@ -6,32 +6,33 @@ import { afterCut, afterMend } from "./sides";
 
 /** A link is slower, narrower, or loses, repeats and reorders what it carries. */
 export const link: Fault<"link"> = {
-  means: "Makes a link slow or bad. What is left out stays as it is.",
+  means:
+    "Degrades a link, for example with latency or packet loss. Omitted fields keep their current values.",
   does: "interrupts",
   inject(faults, verb) {
     const { do: _do, from: _from, to: _to, oneWay: _oneWay, ...change } = verb;
     return withLinks(faults, directions(verb), change);
   },
-  ahead: ({ delayMs }) => (delayMs === undefined ? "Make the lines worse" : "Move the cities apart"),
+  ahead: ({ delayMs }) => (delayMs === undefined ? "Degrade the network" : "Add network latency"),
   done: ({ from, to, lossPct, delayMs }, nameOf) =>
-    `${nameOf(from)}–${nameOf(to)} ${lossPct ? "lossy" : delayMs ? "slow" : "well"}`,
+    `${nameOf(from)}–${nameOf(to)} ${lossPct ? "lossy" : delayMs ? "slow" : "healthy"}`,
   /** Slow or with gaps; null where it is neither any more. */
   follows({ from, to }, { view, faults }, nameOf) {
     const { delayMs, lossPct } = linkCondition(faults, from, to);
     if (delayMs === 0 && lossPct === 0) return null;
-    const how = lossPct > 0 ? "with gaps, and has to ask again" : `${delayMs / 1000} s later`;
+    const how = lossPct > 0 ? "late, because lost messages must be resent" : `${delayMs / 1000} s later`;
     const { primary, cluster } = view;
     if (primary === null || everySiteWrites(cluster.mode))
-      return `${nameOf(to)} hears what ${nameOf(from)} writes ${how}, unless another city tells it first.`;
+      return `Writes sent directly from ${nameOf(from)} reach ${nameOf(to)} ${how}. Another city may relay them sooner.`;
     if (from !== primary && to !== primary)
-      return `Nothing follows while ${nameOf(primary)} leads: these two have nothing to tell each other.`;
-    return `${nameOf(from === primary ? to : from)} hears what ${nameOf(primary)} has saved ${how}.`;
+      return `No effect: replication comes from ${nameOf(primary)} and does not use this link.`;
+    return `Writes from ${nameOf(primary)} reach ${nameOf(from === primary ? to : from)} ${how}.`;
   },
 };
 
 /** Takes every link back to what it was before anybody touched it; what is wrong with a site stays. */
 export const heal: Fault<"heal"> = {
-  means: "Every link is as it was. Clocks, disks, pauses and crashes stay.",
+  means: "Restores every link. Clock faults, disk faults, pauses and crashes are not affected.",
   does: "repairs",
   inject: (faults, _, network) => ({ ...faults, links: untouched(network), isolated: [] }),
   ahead: () => "Heal the network",
@@ -51,34 +52,34 @@ function untouched({ sites, baseline }: Network): FaultState["links"] {
 
 /** Nothing gets through a link any more, perhaps in one direction only. */
 export const cut: Fault<"cut"> = {
-  means: "Silence on one link.",
+  means: "Silently drops all messages on one link.",
   does: "interrupts",
   inject: (faults, verb) => withCut(faults, directions(verb), true),
-  ahead: () => "Cut a line",
+  ahead: () => "Cut a link",
   done: ({ from, to }, nameOf) => `${nameOf(from)}–${nameOf(to)} cut`,
   follows: (_, pod) => afterCut(pod),
 };
 
 export const mend: Fault<"mend"> = {
-  means: "A link that was cut carries again.",
+  means: "Restores a link that was cut.",
   does: "repairs",
   inject: (faults, verb) => withCut(faults, directions(verb), false),
-  ahead: () => "Mend the line",
+  ahead: () => "Restore the link",
   done: () => null,
   follows: (_, pod) => afterMend(pod),
 };
 
 /** The connection itself is torn down, as by pulling a cable: `mend` does not bring it back. */
 export const pull: Fault<"pull"> = {
-  means: "The connection itself is torn down.",
-  ...{ does: "interrupts", ahead: () => "Cut a line", follows: (_, pod) => afterCut(pod) },
+  means: "Closes the connection itself and refuses new ones.",
+  ...{ does: "interrupts", ahead: () => "Cut a link", follows: (_, pod) => afterCut(pod) },
   inject: (faults, verb) => withLinks(faults, directions(verb), { pulled: true }),
   done: ({ from, to }, nameOf) => `${nameOf(from)}–${nameOf(to)} cut`,
 };
 
 export const plug: Fault<"plug"> = {
-  means: "The connection that was pulled may be built again.",
-  ...{ does: "repairs", ahead: () => "Mend the line", done: () => null },
+  means: "Lets a connection that was closed by `pull` reconnect.",
+  ...{ does: "repairs", ahead: () => "Restore the link", done: () => null },
   follows: (_, pod) => afterMend(pod),
   inject: (faults, verb) => withLinks(faults, directions(verb), { pulled: false }),
 };

@@ -13,23 +13,23 @@ const sides: readonly (string | undefined)[] = ["$few", "$many"];
  */
 export const partition: Fault<"partition"> = {
   means:
-    "Nothing passes between the groups. Sites that are not named form one more group; `coordinator` and `edge` reach everybody unless they are named.",
+    "Partitions the network, dropping all messages between the groups. Unlisted sites form one more group. `coordinator` and `edge` can reach every site unless they are listed.",
   does: "interrupts",
   inject: (faults, { groups }, { sites }) => withCut(faults, crossing(groups, sites), true),
   ahead({ groups: [only, ...others] }, who) {
     const isCity = others.length === 0 && only?.length === 1 && !sides.includes(only[0]);
-    return isCity ? `Cut off ${who(only[0])}` : "Cut the room in two";
+    return isCity ? `Isolate ${who(only[0])}` : "Partition the network";
   },
   done({ groups }, nameOf) {
     const alone = groups.find((group) => group.length === 1)?.[0];
-    return alone === undefined ? "split" : `${nameOf(alone)} cut off`;
+    return alone === undefined ? "split" : `${nameOf(alone)} isolated`;
   },
   follows: (_, pod) => afterPartition(pod),
 };
 
 /** Cuts a site off from everything but the people of its city, unless they had been cut off from it before. */
 export const isolate: Fault<"isolate"> = {
-  means: "The site is cut from everything but its own people.",
+  means: "Isolates the site from everything except its local clients.",
   does: "interrupts",
   inject(faults, { site }, { sites }) {
     const isSpared =
@@ -39,8 +39,8 @@ export const isolate: Fault<"isolate"> = {
     const next = isSpared ? [...faults.isolated, site] : faults.isolated;
     return withLinks({ ...faults, isolated: next }, around(site, sites), { cut: true });
   },
-  ahead: ({ site }, who) => `Cut off ${who(site)}`,
-  done: ({ site }, nameOf) => `${nameOf(site)} cut off`,
+  ahead: ({ site }, who) => `Isolate ${who(site)}`,
+  done: ({ site }, nameOf) => `${nameOf(site)} isolated`,
   follows: (_, pod) => afterPartition(pod),
 };
 

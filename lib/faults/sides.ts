@@ -90,12 +90,12 @@ function orders<Item>(items: readonly Item[], length: number): readonly (readonl
 
 /** What follows from parting cities from each other. */
 export function afterPartition(pod: PodPicture): string {
-  return sidesWords(pod) ?? "Nothing follows: every city still hears every other.";
+  return sidesWords(pod) ?? "No effect: all cities can still reach each other.";
 }
 
 /** What follows from one link that carries nothing. */
 export function afterCut(pod: PodPicture): string {
-  return sidesWords(pod) ?? pod.hints[0] ?? "Nothing follows: nothing travels between these two.";
+  return sidesWords(pod) ?? pod.hints[0] ?? "No effect: this link carries no traffic.";
 }
 
 /** What follows from mending links. Some may still be cut while no city is alone: the first hint says who misses them. */
@@ -103,7 +103,7 @@ export function afterMend(pod: PodPicture): string {
   const isWhole = !pod.faults.links.some(({ condition }) => condition.cut || condition.pulled);
   return (
     sidesWords(pod) ??
-    (isWhole ? "Every city hears every other again." : (pod.hints[0] ?? "Other links are still cut."))
+    (isWhole ? "All cities can reach each other again." : (pod.hints[0] ?? "Other links are still cut."))
   );
 }
 
@@ -116,13 +116,11 @@ function sidesWords({ sides }: PodPicture): string | null {
   const silent = sides.filter(({ canWrite }) => !canWrite);
   const reasons = [...new Set(silent.map(({ why }) => why))];
   if (writing.length === sides.length)
-    return `${nameAll(writing)} go on writing, and none hears what the ${sides.length === 2 ? "other" : "others"} saved.`;
+    return `${nameAll(writing)} keep accepting writes, but cannot replicate them to each other.`;
   return [
     ...(writing.length > 0 ? [`${nameAll(writing)} can write.`] : []),
     ...(served.length > 0
-      ? [
-          `${nameAll(served)} ${served.length === 1 ? "copies" : "copy"} nothing; only cities without a site are still served.`,
-        ]
+      ? [`${nameAll(served)} cannot replicate; only clients in cities without a site are still served.`]
       : []),
     ...reasons.map((reason) => {
       const alike = silent.filter(({ why }) => why === reason);

@@ -90,7 +90,7 @@ function canEmpty({ f }: WriteOperation): boolean {
 
 function refused(state: State, merge: MergeRule, { opId, origin, op: { key } }: ReplicatedOp): Receipt {
   const also = state.rules.by[merge].alsoRefuses ?? ",";
-  const why = `Under this rule ${cityOf(origin)} showed another value of "${key}"${also} and would have refused it.`;
+  const why = `Under this rule, ${cityOf(origin)} had a different value for "${key}"${also} and would have rejected the write.`;
   const by = versionOf(state, merge, key) as ReplicatedOp["opId"] | null;
   return { op: opId, key, merge, outcome: "refused", by, unseen: false, why };
 }

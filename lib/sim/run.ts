@@ -119,7 +119,7 @@ function createDigests(): Digests {
     const known = first.get(look.seen);
     if (known === undefined) first.set(look.seen, look);
     else if (known.data !== look.data)
-      sentence ??= `${known.site} and ${look.site} had both seen ${look.seen}, and held different data.`;
+      sentence ??= `${known.site} and ${look.site} had both seen ${look.seen} but held different data.`;
   }
 
   function watched(engine: Engine): Engine {
@@ -194,7 +194,7 @@ function createVersionsTaken(): VersionsTaken {
     const known = shown.get(`${place}: ${all}`);
     if (known === undefined) shown.set(`${place}: ${all}`, { site, what });
     else if (known.what !== what)
-      sentence ??= `${known.site} and ${site} had both taken in ${all} of "${key}", and showed ${known.what} and ${what}.`;
+      sentence ??= `${known.site} and ${site} had both applied ${all} of "${key}" but returned ${known.what} and ${what}.`;
   }
 
   return {

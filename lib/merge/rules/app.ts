@@ -104,7 +104,7 @@ export function ruleWords(rules: readonly AppRule[]): string {
   return rules
     .map(
       ({ key, field, rule }) =>
-        `${rule === "code" ? "its own function" : rule} for ${field === undefined ? "" : `the field "${field}" of `}"${key}"`,
+        `${rule === "code" ? "a custom function" : rule} for ${field === undefined ? "" : `the field "${field}" of `}"${key}"`,
     )
     .join(", ");
 }

@@ -137,7 +137,7 @@ function boundedReceipts(key: string, a: KnownWrite, b: KnownWrite): readonly Re
   if (first === undefined) return [];
   if (second !== undefined) return counted.map(({ write }) => bothCount(key, write));
   const { opId } = first.write;
-  const why = `The key was made a bounded counter by ${opId} at the same time, and shows as that.`;
+  const why = `A concurrent write, ${opId}, made the key a bounded counter, and that type wins.`;
   return others.map(({ write }) => overwritten("bounded", key, write, opId, why));
 }
 
@@ -146,7 +146,7 @@ function isCount({ op }: KnownWrite): boolean {
 }
 
 function bothCount(key: string, { opId }: Write): Receipt {
-  const why = "Both concurrent writes keep their effect.";
+  const why = "Both concurrent writes take effect.";
   return { op: opId, key, merge: "bounded", outcome: "merged", by: null, unseen: false, why };
 }
 

@@ -165,7 +165,7 @@ function crdtReceipts(crdt: Crdt, key: string, a: KnownWrite, b: KnownWrite): re
 
 function oneCell(key: string, write: Write, author: OpId): Receipt {
   if (write.opId === author) return kept("crdt", key, write, "Its site has the higher Yjs client id.");
-  const why = `One place holds one value: ${author}, concurrent with it, comes from the higher Yjs client id (not from the later moment).`;
+  const why = `Only one value can be kept. The concurrent write ${author} wins because it has the higher Yjs client id, regardless of time.`;
   return overwritten("crdt", key, write, author, why);
 }
 
@@ -176,14 +176,14 @@ function isHidden(op: WriteOperation | null, shows: DataType | null): boolean {
 
 /** Two sites made the key at once with different types of data; every site shows the same one of them. */
 function hiddenBehind(key: string, loser: Write, winner: Write, shows: DataType | null): readonly Receipt[] {
-  const why = `The key was made a ${shows} by ${winner.opId} at the same time, and shows as that.`;
+  const why = `A concurrent write, ${winner.opId}, made the key a ${shows}, and that type wins.`;
   return [
     overwritten("crdt", key, loser, winner.opId, why),
-    kept("crdt", key, winner, `The key shows as a ${shows}.`),
+    kept("crdt", key, winner, `The key is now a ${shows}.`),
   ];
 }
 
 function merged(key: string, write: Write): Receipt {
-  const why = "Both concurrent writes keep their effect.";
+  const why = "Both concurrent writes take effect.";
   return { op: write.opId, key, merge: "crdt", outcome: "merged", by: null, unseen: false, why };
 }

@@ -156,7 +156,7 @@ type Under = { readonly merge: LwwRule; readonly key: string; readonly order: Lw
 function noteMeeting(receipts: Receipts, { merge, key, order }: Under, { winner, loser }: Contest): void {
   const { write } = winner;
   if (hasSeen(write.shadow, loser.write)) return;
-  const ahead = merge === "lww" ? whyWins(order, winner, loser) : "carries the later hybrid clock";
+  const ahead = merge === "lww" ? whyWins(order, winner, loser) : "has the later hybrid logical timestamp";
   const shown = writesOf(winner.chain);
   for (const lost of [...writesOf(loser.chain)].reverse()) {
     if (hasSeen(write.shadow, lost)) continue;
@@ -168,7 +168,7 @@ function noteMeeting(receipts: Receipts, { merge, key, order }: Under, { winner,
   }
   for (const part of shown) {
     if (part === write)
-      receipts.add(kept(merge, key, write, `It is shown and ${loser.write.opId} is not: it ${ahead}.`));
+      receipts.add(kept(merge, key, write, `It beat ${loser.write.opId} because it ${ahead}.`));
     else if (receipts.outcomeOf(merge, part.opId) === "overwritten")
       receipts.add(kept(merge, key, part, `It is part of the value of ${write.opId}.`));
   }
@@ -176,6 +176,6 @@ function noteMeeting(receipts: Receipts, { merge, key, order }: Under, { winner,
 
 function reason(winner: Write, loser: Write, ahead: string): string {
   return hasSeen(loser.shadow, winner)
-    ? `It was written after ${winner.opId} had been seen at ${cityOf(loser.site as SiteId)}, yet that one ${ahead}: its writer was told ok and it was never shown.`
-    : `${winner.opId} at ${cityOf(winner.site as SiteId)} was written without knowing of it, and ${ahead}.`;
+    ? `It was written after ${winner.opId} had been seen at ${cityOf(loser.site as SiteId)}, but that write ${ahead}. It was acknowledged but never visible.`
+    : `It lost to ${winner.opId} at ${cityOf(winner.site as SiteId)}, which was concurrent and ${ahead}.`;
 }

@@ -52,18 +52,18 @@ export function compareLww(order: LwwOrder): Compare {
 export function whyWins(order: LwwOrder, winner: Side, loser: Side): string {
   const decisive = lwwOrders[order].find((criterion) => compareBy(criterion, winner, loser) !== 0);
   if (decisive === "edits" && order === "active-directory" && winner.value === null) return words.tombstone;
-  return decisive === undefined ? "comes later in its stream" : words[decisive];
+  return decisive === undefined ? "comes later in the same site's log" : words[decisive];
 }
 
 const words: Readonly<Record<Criterion, string>> = {
-  time: "carries the later wall clock",
-  second: "carries the later second of a wall clock",
+  time: "has the later timestamp",
+  second: "has the later timestamp (in whole seconds)",
   "hybrid-time": "is the later of the two",
-  edits: "has more updates behind it, whichever is later",
-  tombstone: "is a deletion, which comes first",
-  value: "has the greater value at the same instant",
-  "greater-site": "comes from the site with the greater name, at the same instant",
-  "smaller-site": "comes from the site with the smaller name, at the same instant",
+  edits: "has the higher update count, which outranks the timestamp",
+  tombstone: "is a delete, which takes priority",
+  value: "has the same timestamp and the greater value",
+  "greater-site": "has the same timestamp and the higher site id",
+  "smaller-site": "has the same timestamp and the lower site id",
 };
 
 type Side = Pick<Stamped, "value" | "write">;

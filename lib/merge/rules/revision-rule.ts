@@ -90,7 +90,7 @@ function noteGrowth(
   const branches = new Set(replaced.map(({ hash }) => hash));
   for (const { write: settled } of branches.size > 1 ? replaced : []) {
     const all = branches.size === 2 ? "both" : `all ${branches.size}`;
-    const why = `${write.opId} settled it: it was made upon ${all} branches.`;
+    const why = `It was resolved by ${write.opId}, which was based on ${all} branches.`;
     receipts.add({ ...note, op: settled.opId, outcome: "overwritten", by: write.opId, why });
   }
   for (const other of beside) {
@@ -99,24 +99,24 @@ function noteGrowth(
     const [winner, loser] = isAhead ? [leaf, other] : [other, leaf];
     const by = winner.write.opId;
     if (winner.hash === loser.hash) {
-      const same = `The same edit of the same revision as ${by}: the two are one`;
-      const lost = { outcome: "overwritten", unseen: true, why: `${same}, and count once.` } as const;
+      const same = `It made the same edit to the same revision as ${by}, so the two become one revision`;
+      const lost = { outcome: "overwritten", unseen: true, why: `${same} and count only once.` } as const;
       const merged = { outcome: "merged", why: `${same}.` } as const;
       receipts.add({ ...note, op: loser.write.opId, by, ...(adds(f) ? lost : merged) });
       continue;
     }
     receipts.add({ ...note, op: loser.write.opId, outcome: "sibling", by, why: whyBehind(winner, loser) });
-    const why = `It is shown, and ${loser.write.opId} is kept as a conflict.`;
+    const why = `It is the winning revision, and ${loser.write.opId} is kept as a conflict.`;
     receipts.add({ ...note, op: by, outcome: "kept", by: loser.write.opId, why });
   }
 }
 
 function whyBehind(winner: Leaf, loser: Leaf): string {
   const by = winner.write.opId;
-  const tail = "It is kept as a conflict until somebody settles it.";
-  if (loser.value === null) return `It deletes, and ${by} on another branch does not. ${tail}`;
+  const tail = "It is kept as a conflict until it is resolved.";
+  if (loser.value === null) return `It is a delete, so it loses to ${by} on a live branch. ${tail}`;
   if (winner.edits > loser.edits)
-    return `The branch of ${by} has ${winner.edits} edits and this one ${loser.edits}: the longer one is shown, whichever is later. ${tail}`;
+    return `The branch of ${by} has ${winner.edits} edits and this one has ${loser.edits}. The longer branch wins, regardless of time. ${tail}`;
   const edits = winner.edits === 1 ? "1 edit" : `${winner.edits} edits`;
   return `Both branches have ${edits}, and ${by} has the greater hash. ${tail}`;
 }

@@ -116,17 +116,17 @@ function noteLanding(
 }
 
 function whyReplaced(by: OpId, count: number): string {
-  if (count === 1) return `${by} replaced it: its writer had read it.`;
-  return `${by} settled it: its writer had read ${count === 2 ? "both" : `all ${count}`} values.`;
+  if (count === 1) return `It was replaced by ${by}, whose client had read it.`;
+  return `It was resolved by ${by}, whose client had read ${count === 2 ? "both" : `all ${count}`} values.`;
 }
 
 function whyBeside(one: OpId, other: OpId, hadRead: boolean): string {
   return hadRead
-    ? `A false sibling: the writer of ${one} had read ${other}, but one version vector for the whole key cannot tell that from what it had not read.`
+    ? `A false sibling: the writer of ${one} had read ${other}, but a single version vector per key cannot record that.`
     : `Both are kept: the writer of ${one} had not read ${other}.`;
 }
 
 function decidedWords(rules: string): string {
   if (rules === "") return "Both wrote the same value.";
-  return `The application's rule makes one value of both: ${rules}.`;
+  return `An application rule merged the two values: ${rules}.`;
 }
