@@ -44,7 +44,23 @@ faultline sim --lesson NAME|FILE [--seed N | --seeds A..B] [--students N]
 faultline sim --shrink FILE [--seed N]
 faultline sim --list | --schema | --help
 
-In a clone: npm -s run sim -- …
+Runs scenarios (JSON or YAML) in the deterministic simulator and prints one JSON line per run.
+
+  --scenario NAME      run a bundled scenario
+  --seed N             override the scenario's random seed
+  --seeds A..B         run once for each seed from A to B inclusive
+  --report FILE        write the report to a file (single run only)
+  --trace FILE         write the event trace to a file (single run only)
+  --check-determinism  run twice and compare the trace digests
+  --presets LIST       run the same scenario on each of these systems
+  --lesson NAME|FILE   play a lesson with bots and print one report per act
+  --students N         set the class size for --lesson
+  --shrink FILE        reduce a failing scenario to a minimal one
+  --list               list the presets, lessons and bundled scenarios
+  --schema             print the JSON Schemas
+
+Exit status: 0 success, 1 an expectation or the determinism check failed, 2 invalid input.
+From a source checkout: npm -s run sim -- …
 `;
 
 const seedsAtMost = 1_000_000;
@@ -64,12 +80,12 @@ export function readArgs(argv: readonly string[]): Result<CliArgs, string> {
   if (!seeds.ok) return seeds;
   if (values.shrink !== undefined) {
     if (positionals.length + bundled.length > 0 || values.seeds !== undefined) {
-      return err("command line: expected --shrink FILE with nothing but --seed");
+      return err("command line: expected --shrink FILE with no options other than --seed");
     }
     return ok({ action: "shrink", file: values.shrink, seed: seeds.value?.[0] ?? null });
   }
   if (values.lesson !== undefined) return lessonArgs(values, positionals, seeds.value ?? [1]);
-  if (values.students !== undefined) return err("command line: expected --students with --lesson only");
+  if (values.students !== undefined) return err("command line: expected --lesson when --students is given");
   if (positionals.length + bundled.length === 0) {
     return err("command line: expected a scenario FILE, --scenario NAME, --lesson NAME, --list or --schema");
   }
@@ -98,7 +114,9 @@ function compareArgs(
   const names = wanted === "all" ? known : wanted.split(",");
   const stranger = names.find((name) => !known.includes(name));
   if (stranger !== undefined) {
-    return err(`--presets: found ${stranger}, expected all or some of ${known.join(", ")}`);
+    return err(
+      `--presets: found ${stranger}, expected "all" or a comma-separated list from ${known.join(", ")}`,
+    );
   }
   return ok({ action: "compare", files, bundled, presets: names });
 }
@@ -117,7 +135,7 @@ function lessonArgs(
   seeds: readonly number[],
 ): Result<CliArgs, string> {
   if (files.length > 0 || scenario !== undefined || report !== undefined || trace !== undefined) {
-    return err("command line: expected --lesson with nothing but --seed, --seeds or --students");
+    return err("command line: expected --lesson with no options other than --seed, --seeds or --students");
   }
   const count = Number(students);
   if (!Number.isInteger(count) || count < 1 || count > limits.sitesPerPod) {

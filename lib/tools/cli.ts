@@ -8,6 +8,7 @@ import { type FullReport, reportSchema } from "../protocol/report";
 import { traceEventSchema } from "../protocol/trace";
 import { openForRules, openMergeCalls } from "../sandbox/for-rules";
 import { bundledScenarios, scenarioNamed } from "../scenario/bundled/all";
+import { scenarioTitle } from "../scenario/bundled/titles";
 import { type Plan, planOf } from "../scenario/plan";
 import { presets } from "../scenario/presets/all";
 import { scenarioSchema } from "../scenario/schema";
@@ -100,7 +101,7 @@ function shrinkFile({ file, seed }: Extract<CliArgs, { action: "shrink" }>): num
   if (!read.ok) return complain(read.error);
   const scenario = seed === null ? read.value : { ...read.value, seed };
   const shrunk = shrink(scenario, brokenExpectation);
-  if (shrunk === null) return complain(`${file}: $.expect: expected an expectation that fails`);
+  if (shrunk === null) return complain(`${file}: $.expect: expected a failing expectation to shrink`);
   print(`${JSON.stringify(shrunk.scenario, null, 2)}\n`);
   return 0;
 }
@@ -157,7 +158,9 @@ function runOne(plan: Plan, args: RunArgs): number {
 function isSameTwice(plan: Plan, digest: string): boolean {
   const again = runPlan(plan).report.digest;
   if (again === digest) return true;
-  process.stderr.write(`${plan.name}, seed ${plan.seed}: two runs differ: ${digest} and ${again}\n`);
+  process.stderr.write(
+    `${plan.name}, seed ${plan.seed}: determinism check failed: two runs produced digests ${digest} and ${again}\n`,
+  );
   return false;
 }
 
@@ -169,7 +172,9 @@ function listing(): string {
   const rows = [
     ...presets.map(({ name, title }) => `preset    ${name.padEnd(28)} ${title}`),
     ...bundledLessons.map(({ id, lesson }) => `lesson    ${id.padEnd(28)} ${lesson.name}`),
-    ...bundledScenarios.map(({ id, scenario }) => `scenario  ${id.padEnd(28)} ${scenario.name}`),
+    ...bundledScenarios.map(
+      ({ id, scenario }) => `scenario  ${id.padEnd(28)} ${scenarioTitle(scenario.name)}`,
+    ),
   ];
   return `${rows.join("\n")}\n`;
 }

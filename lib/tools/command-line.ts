@@ -27,8 +27,8 @@ export function readText(file: string): Result<string, string> {
   } catch (thrown) {
     const code = thrown instanceof Error && "code" in thrown ? String(thrown.code) : String(thrown);
     if (code === "ERR_BUFFER_TOO_LARGE")
-      return err(`expected at most ${largestText / 1e6} MB when it is unpacked`);
-    return err(`expected a file that can be read (${code})`);
+      return err(`expected at most ${largestText / 1e6} MB after decompression`);
+    return err(`expected a readable file (${code})`);
   }
 }
 
@@ -49,7 +49,7 @@ export function seedsOf(one: string | undefined, range: string | undefined): Res
   if (range === undefined) return ok(null);
   const [from, to, more] = range.split("..").map(seedOf);
   return from == null || to == null || more !== undefined || to < from
-    ? err("--seeds: expected A..B, two whole numbers from 0 to 4294967295, B not below A")
+    ? err("--seeds: expected A..B, two whole numbers from 0 to 4294967295 with A <= B")
     : ok({ from, to });
 }
 

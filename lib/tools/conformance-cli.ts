@@ -13,12 +13,16 @@ import { versionOf } from "./real/system";
 import { realSystems } from "./real/systems";
 
 const usage = `npm run conformance -- [--recorded] [--fault WORD] [SYSTEM...]
-  Starts the real systems from Debian's packages, as root and in networks of their own, puts them through the
-  schedule, about a minute a run, writes what they did into lib/scenario/measured/results.json, and prints it
-  beside what their miniatures do. Without a name all of them: ${plannedSystems.map(({ preset }) => preset).join(", ")}.
-  --recorded    starts none, and takes what was recorded
-  --fault WORD  only the runs with this in their title: crash, wipe, isolate, freeze, alone ...
-  The status is 1 where a miniature does what the record does not say, and 2 where something could not be run.
+
+Compares the lab's models with the real systems. Starts each system from its Debian packages in separate network
+namespaces (requires root), injects the scheduled faults and saves the results in
+lib/scenario/measured/results.json. Each run takes about a minute.
+
+  --recorded    use the saved results instead of starting the real systems
+  --fault WORD  include only runs whose title contains WORD: crash, wipe, isolate, freeze, alone ...
+
+Systems (default: all): ${plannedSystems.map(({ preset }) => preset).join(", ")}
+Exit status: 0 success, 1 a model differs unexpectedly from the recorded results, 2 a run could not be completed.
 `;
 
 async function main(args: readonly string[]): Promise<number> {
@@ -31,8 +35,8 @@ async function main(args: readonly string[]): Promise<number> {
   const results = isRecorded ? systems.flatMap(printRecorded) : await measure(systems, fault);
   if (typeof results === "number") return results;
   const count = (text: string, is: (one: Conformance) => boolean) => `${results.filter(is).length} ${text}`;
-  const alike = count("as the real one", ({ differs }) => differs.length === 0);
-  const unexplained = count("not as recorded", (one) => one.unexplained.length > 0);
+  const alike = count("matching the real system", ({ differs }) => differs.length === 0);
+  const unexplained = count("with unexplained differences", (one) => one.unexplained.length > 0);
   print(`${results.length} runs: ${alike}, ${unexplained}.\n`);
   return results.some((one) => one.unexplained.length > 0) ? 1 : 0;
 }
@@ -44,7 +48,7 @@ function readArgs(args: readonly string[]) {
     const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
     const known = plannedSystems.map(({ preset }) => preset);
     const stranger = positionals.find((name) => !known.includes(name));
-    if (stranger !== undefined) return `found ${stranger}, expected some of ${known.join(", ")}`;
+    if (stranger !== undefined) return `found ${stranger}, expected one or more of ${known.join(", ")}`;
     const wanted = plannedSystems.filter(
       ({ preset }) => positionals.length === 0 || positionals.includes(preset),
     );
@@ -67,7 +71,7 @@ async function measure(
   const here = lookAround();
   const able = systems.filter(({ preset }) => {
     const why = hindrance(must(realSystems[preset], "every plan has its system"), here);
-    if (why !== null) process.stderr.write(`${preset} is left out. ${why}\n`);
+    if (why !== null) process.stderr.write(`Skipping ${preset}. ${why}\n`);
     return why === null;
   });
   if (able.length === 0) return 2;
@@ -104,9 +108,10 @@ function printRecorded(planned: PlannedSystem): readonly Conformance[] {
 function printRun(system: PlannedSystem, run: MeasuredRun): Conformance {
   const result = conformanceOf(system, run);
   const { inLab, differs, unexplained } = result;
-  const verdict = unexplained.length > 0 ? "NOT AS RECORDED" : differs.length > 0 ? "differs" : "alike";
+  const verdict =
+    unexplained.length > 0 ? "UNEXPLAINED DIFFERENCE" : differs.length > 0 ? "known difference" : "matches";
   const reasons = differs.map(
-    (name) => `    ${name}: ${run.differs?.[name]?.why ?? "nobody has explained this"}`,
+    (name) => `    ${name}: ${run.differs?.[name]?.why ?? "no explanation recorded"}`,
   );
   const lines = [
     `  ${verdict}: ${titleOf(run)}`,
@@ -119,9 +124,9 @@ function printRun(system: PlannedSystem, run: MeasuredRun): Conformance {
 }
 
 function wordsOf({ writer, wait, lost, told, after, read }: Course): string {
-  const waited = wait === null ? "as long as the fault" : `${wait.toFixed(1)} timeouts`;
-  const reader = read === null ? "" : `, a reader elsewhere ${read} it`;
-  return `saved by ${writer} after ${waited}, ${lost} lost, inside ${told}, then ${after ?? "not compared"}${reader}`;
+  const waited = wait === null ? "until the fault ends" : `${wait.toFixed(1)} timeouts`;
+  const reader = read === null ? "" : `, remote read: ${read === "found" ? "fresh" : "stale"}`;
+  return `writer: ${writer}, downtime: ${waited}, lost writes: ${lost}, local writes: ${told}, final role: ${after ?? "not compared"}${reader}`;
 }
 
 // What is left of a real run, a cable or a client that still waits, ends here.

@@ -40,7 +40,7 @@ const judges: Readonly<Record<Exclude<Property, CheckName>, Judge>> = {
   accounted: ({ report: { ledger } }) =>
     ledger.unaccounted === 0
       ? null
-      : `${ledger.unaccounted} acknowledged writes are in no column of the ledger.`,
+      : `${ledger.unaccounted} acknowledged writes are unaccounted for in the ledger.`,
   "no-acked-loss": ({ report: { metrics } }) =>
     metrics.lostWrites === 0 ? null : `${metrics.lostWrites} acknowledged writes are lost.`,
   "none-erased": ({ report: { ledger } }) =>
@@ -48,7 +48,7 @@ const judges: Readonly<Record<Exclude<Property, CheckName>, Judge>> = {
   "none-silently-lost": ({ report: { ledger } }) =>
     ledger.silentlyLost === 0
       ? null
-      : `${ledger.silentlyLost} acknowledged writes were overwritten by somebody who had not seen them.`,
+      : `${ledger.silentlyLost} acknowledged writes were overwritten by clients that had not seen them.`,
   "none-resurrected": ({ events }) => resurrected(events),
   "no-thin-air": ({ report: { ops } }) => outOfThinAir(ops),
   "loss-is-told": lossIsTold,
@@ -56,7 +56,7 @@ const judges: Readonly<Record<Exclude<Property, CheckName>, Judge>> = {
   "election-safety": ({ events }) => electionSafety(events),
   "log-matching": ({ events }) => logMatching(events),
   settles: ({ isSettled, report }) =>
-    isSettled ? null : `What was healed had not come to rest at ${report.virtualMs} ms.`,
+    isSettled ? null : `The healed cluster had not reached quiescence by ${report.virtualMs} ms.`,
   "strong-convergence": ({ parted }) => parted,
   "no-stale-reads": ({ report: { metrics } }) =>
     metrics.staleReads === 0
@@ -66,7 +66,7 @@ const judges: Readonly<Record<Exclude<Property, CheckName>, Judge>> = {
   available: ({ report: { metrics } }) =>
     (metrics.availabilityWrites ?? 1) === 1
       ? null
-      : `Only ${metrics.availabilityWrites} of the writes were served.`,
+      : `Write availability was only ${metrics.availabilityWrites}.`,
 };
 
 /** True for the properties that `report.checks` must hold for `violationsOf` to see them. */
@@ -94,9 +94,9 @@ function outOfThinAir(ops: readonly ReportOp[]): string | null {
     if (read.f !== "get" || read.status !== "ok" || read.version === null) continue;
     const write = written.get(read.version);
     if (write === undefined || write.key !== read.key || write.status === "fail")
-      return `${read.id} returned the version ${read.version} of ${read.key}, which nobody has written.`;
+      return `${read.id} returned version ${read.version} of ${read.key}, which was never written.`;
     if (write.callMs > (read.retMs ?? read.callMs))
-      return `${read.id} returned ${write.id} before anybody had asked for it.`;
+      return `${read.id} returned ${write.id} before that write was invoked.`;
   }
   return null;
 }
@@ -107,7 +107,7 @@ function lossIsTold({ events, report: { incidents } }: Run): string | null {
     events.flatMap((event) => (event.kind === "discard" ? [event.op] : [])),
   );
   const untold = incidents.flatMap(({ lostOps }) => lostOps.filter((op) => !told.has(op)));
-  return untold.length === 0 ? null : `Nobody says what became of ${untold.join(", ")}.`;
+  return untold.length === 0 ? null : `No outcome was recorded for ${untold.join(", ")}.`;
 }
 
 /** In one epoch one site alone acknowledges writes. */
@@ -128,7 +128,7 @@ function electionSafety(events: readonly TraceEvent[]): string | null {
   for (const event of events) {
     if (event.kind !== "role" || event.role !== "primary") continue;
     const known = byEpoch.get(event.epoch) ?? event.site;
-    if (known !== event.site) return `${known} and ${event.site} were both primary of epoch ${event.epoch}.`;
+    if (known !== event.site) return `${known} and ${event.site} were both primary in epoch ${event.epoch}.`;
     byEpoch.set(event.epoch, known);
   }
   return null;
@@ -204,7 +204,7 @@ function resurrected(events: readonly TraceEvent[]): string | null {
     const shown = shows === null ? undefined : writes.get(shows);
     if (met?.f !== "delete" || shown === undefined || shows === over) continue;
     if (covers(met.shadow, shown.shadow))
-      return `${over} had deleted "${key}", and ${site} shows it again as ${shows} wrote it.`;
+      return `${over} deleted "${key}", but the value written by ${shows} has reappeared on ${site}.`;
   }
   return null;
 }

@@ -25,7 +25,7 @@ export function checkOutputs(files: Readonly<Record<keyof typeof signatures, str
         return `${file}: expected a new file or an earlier simulator ${kind}; refusing to overwrite it`;
     } catch (error) {
       const code = error instanceof Error && "code" in error ? error.code : error;
-      return `${file}: expected a file that can be written (${code})`;
+      return `${file}: expected a writable file (${code})`;
     }
   }
   return null;

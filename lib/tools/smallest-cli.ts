@@ -3,8 +3,8 @@ import { promiseRows } from "./promises";
 import { type Cell, cellsOf, smallestOf } from "./smallest";
 
 const usage = `npm run sim:smallest -- WORD...
-  Finds, for every id that contains one of the words, a seed that breaks that property, and prints the
-  smallest scenario of it as it stands in lib/scenario/bundled/smallest.json. Each takes seconds to minutes.
+  For each scenario id that contains one of the words, finds a seed that violates its property, shrinks the run
+  and prints it in the format of lib/scenario/bundled/smallest.json. Each id takes seconds to minutes.
 `;
 
 /** Every word must name a cell, so that nothing is searched for when one is misspelt. */
@@ -13,7 +13,7 @@ function main(words: readonly string[]): number {
   const idle = words.find((word) => !cells.some(({ id }) => id.includes(word)));
   if (words.length === 0 || idle !== undefined) {
     const ids = cells.map(({ id }) => `  ${id}\n`).join("");
-    process.stderr.write(`${idle ?? "command line"}: expected a part of one of these ids\n${usage}${ids}`);
+    process.stderr.write(`${idle ?? "command line"}: expected part of one of these ids\n${usage}${ids}`);
     return 2;
   }
   return printSmallest(cells.filter(({ id }) => words.some((word) => id.includes(word))));
@@ -24,7 +24,7 @@ function printSmallest(cells: readonly Cell[]): number {
   for (const cell of cells) {
     const found = smallestOf(cell);
     if (found === null) {
-      process.stderr.write(`${cell.id}: no seed up to ${cell.violable.within} shows it\n`);
+      process.stderr.write(`${cell.id}: no seed up to ${cell.violable.within} violates the property\n`);
       status = 1;
     } else {
       const { id, row, violable } = cell;

@@ -5,11 +5,18 @@ import { type Seeds, seedsOf } from "./command-line";
 import { promiseRows } from "./promises";
 
 export const usage = `npm run sim:soak -- --seeds A..B [--row NAME]... [--minutes N] [--cores N] [--shrink FOLDER]
-npm run sim:soak -- --seed N [the same options]
-npm run sim:soak -- --minutes N [the same options]
-  Runs seed after seed of every kind of cluster, or of the rows named, on every core, and prints what breaks.
-  It ends with the last seed or after N minutes. --shrink FOLDER keeps a minimal scenario of each violation.
-  Rows: ${promiseRows.map(({ name }) => JSON.stringify(name)).join(", ")}
+npm run sim:soak -- --seed N [options]
+npm run sim:soak -- --minutes N [options]
+
+Runs randomised fault simulations and prints every invariant violation.
+
+  --seed N, --seeds A..B  run one seed, or an inclusive range
+  --minutes N             stop after N minutes, even if seeds remain
+  --row NAME              test only this cluster configuration (repeatable; default: all)
+  --cores N               number of CPU cores to use (default: all)
+  --shrink FOLDER         save a minimal scenario for each violation
+
+Rows: ${promiseRows.map(({ name }) => JSON.stringify(name)).join(", ")}
 `;
 
 /** What a soak is asked to do; `minutes` is infinite where only the seeds end it. */

@@ -6,13 +6,18 @@ import { readHistories } from "./read-histories";
 import type { Subject } from "./subject";
 
 const usage = `faultline check FILE…
-In a clone: npm -s run check -- FILE…
+From a source checkout: npm -s run check -- FILE…
 
-Checks recorded histories: a Faultline trace or report, a Jepsen history (EDN or JSON), and other formats.
-Prints one verdict a line: {file, history?, model, check, verdict, witness, text, steps, ms}.
+Checks recorded histories for consistency violations. Reads Faultline traces and reports,
+Jepsen histories (EDN or JSON) and other formats.
+Prints one JSON verdict per line: {file, history?, model, check, verdict, witness, text, steps, ms}.
 Transactions are tested for serializability; the text also says whether they are strictly serializable.
-Exit status: 0 all well, 1 a history is violated, 2 bad input, 3 none is violated, and one was not settled:
-its search ended without an answer, or it shows nothing.
+
+Exit status:
+  0  no violations
+  1  at least one violation
+  2  invalid input
+  3  no violations, but a check was inconclusive (its search did not finish, or there was no evidence)
 `;
 
 const violated = 1;
@@ -46,7 +51,8 @@ function open(file: string): Result<readonly Subject[], string> {
   const found = readHistories(text.value);
   if (!found.ok) return err(oneLine(found.error));
   const { subjects, cutLine } = found.value;
-  if (cutLine !== null) complain(`${file}: line ${cutLine} is cut off: what stands before it is judged`);
+  if (cutLine !== null)
+    complain(`${file}: line ${cutLine} is truncated: only the lines before it are checked`);
   return ok(subjects);
 }
 

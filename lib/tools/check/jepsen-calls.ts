@@ -61,7 +61,7 @@ function namesOf(events: readonly Event[]): (event: Event) => Name {
   return ({ entry }) => ({ id: String(entry), place: `$[${entry}]` });
 }
 
-const resultsFile = "this is a results file of Jepsen: its history.edn lies beside it";
+const resultsFile = "this is a Jepsen results file: use history.edn from the same folder";
 
 function isResults(value: Json): boolean {
   return field(value, "valid?") !== undefined;
@@ -111,12 +111,14 @@ function paired(
     const call = open.get(process);
     if (type === "invoke") {
       if (call !== undefined)
-        return err(`${nameOf(event).place}: expected the answer of ${clientOf(event)} before its next call`);
+        return err(
+          `${nameOf(event).place}: expected ${clientOf(event)} to complete its operation before invoking another`,
+        );
       open.set(process, { event, at });
       continue;
     }
     if (call === undefined && hasCalls)
-      return err(`${nameOf(event).place}: expected ${clientOf(event)} to have called`);
+      return err(`${nameOf(event).place}: expected an earlier invocation by ${clientOf(event)}`);
     const calledAt = call?.at ?? (heard.get(process) ?? -1) + 0.5;
     const asked = call?.event ?? event;
     calls.push(callOf(asked, event, { name: nameOf(asked), call: calledAt, ret: at, isKeyed }));

@@ -184,7 +184,7 @@ const listAppend = transactions("list-append");
 const rwRegister = transactions("rw-register");
 
 const judged =
-  "registers, locks, sets, counters, queues and transactions (list-append, rw-register) are judged";
+  "the supported workloads are registers, locks, sets, counters, queues and transactions (list-append, rw-register)";
 
 function unjudged(calls: Calls): string {
   const functions = new Set(calls.map(({ f }) => f));
@@ -196,5 +196,5 @@ function unjudged(calls: Calls): string {
   const stranger = calls.find(({ f }) => !known.has(f));
   if (stranger !== undefined) return `no known workload has :${stranger.f} (${stranger.place}): ${judged}`;
   const together = [...functions].map((f) => `:${f}`).join(" ");
-  return `no known workload has ${together} with such values: ${judged}`;
+  return `no known workload has ${together} with these values: ${judged}`;
 }

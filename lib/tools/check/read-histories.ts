@@ -92,7 +92,7 @@ function fromObject(value: unknown, path: string): Result<readonly Subject[], st
   if (has(value, "model")) return read(foreignSchema, value, path, (each) => [foreignSubject(each)]);
   if (has(value, "scenario")) return read(recordedReportSchema, value, path, (each) => [reportSubject(each)]);
   if (has(value, "sites") && has(value, "durationMs"))
-    return err(`${path}: expected a recorded history: this is a scenario, which sim plays`);
+    return err(`${path}: expected a recorded history: this is a scenario, so run it with sim`);
   return err(`${path}: expected a Faultline trace or report, or a Jepsen history`);
 }
 
@@ -129,7 +129,10 @@ function complaint({ issues }: z.core.$ZodError, path: string): string {
   const place = (issue?.path ?? []).map((part) =>
     typeof part === "number" ? `[${part}]` : `.${String(part)}`,
   );
-  return `${path}${place.join("")}: ${issue?.message ?? "expected another shape"}`.replace(/\s+/g, " ");
+  return `${path}${place.join("")}: ${issue?.message ?? "expected a supported history format"}`.replace(
+    /\s+/g,
+    " ",
+  );
 }
 
 /** What of a report its checks can be computed from again. */
@@ -141,8 +144,8 @@ export const recordedReportSchema = z.extend(
 type Recorded = z.infer<typeof recordedReportSchema>;
 
 /** What a report cannot answer, and why. */
-const beyondAReport = "A report does not say which write met which; its trace does.";
-const beyondATrace = "A trace does not hold the final state of the sites; its report does.";
+const beyondAReport = "A report does not record which writes conflicted. Check the trace instead.";
+const beyondATrace = "A trace does not include the final state of the sites. Check the report instead.";
 
 /** A report: what clients saw, and what the sites ended with. */
 function reportSubject({ ops, config, final, roles, incidents }: Recorded): Subject {
@@ -157,7 +160,7 @@ function reportSubject({ ops, config, final, roles, incidents }: Recorded): Subj
   if (sharesAnEpoch(roles))
     silent.set(
       "split-brain",
-      "Sites were primaries together: by a report alone, many writers and a split look alike.",
+      "Several sites were primary at once. A report alone cannot distinguish active-active from split brain.",
     );
   return labSubject(run, ops, silent);
 }

@@ -7,10 +7,10 @@ type Format = {
 
 /** Every way to take a recording away. */
 export const formats = {
-  trace: { name: "Trace", use: "to see it again at /replay", ending: "jsonl" },
+  trace: { name: "Trace", use: "to open in Replay", ending: "jsonl" },
   csv: { name: "CSV", use: "operations, for a spreadsheet", ending: "csv" },
-  shiviz: { name: "ShiViz", use: "who knew what, as a diagram", ending: "shiviz.log" },
-  jepsen: { name: "Jepsen", use: "for its checkers", ending: "edn" },
-  perfetto: { name: "Perfetto", use: "a timeline to zoom into", ending: "perfetto.json" },
+  shiviz: { name: "ShiViz", use: "for a causality diagram", ending: "shiviz.log" },
+  jepsen: { name: "Jepsen", use: "for Jepsen’s checkers", ending: "edn" },
+  perfetto: { name: "Perfetto", use: "for a zoomable timeline", ending: "perfetto.json" },
 } as const satisfies Readonly<Record<string, Format>>;
 export type FormatName = keyof typeof formats;

@@ -34,7 +34,7 @@ export function readDocument(text: string): Result<Document, string> {
   }
   if (!looksLikeJson.test(text)) {
     if (looksLikeJepsenLog.test(text))
-      return err("this is a log of Jepsen, or its history.txt: its history.edn lies beside it");
+      return err("this is a Jepsen log or history.txt: use history.edn from the same folder");
     return asValue(readYaml(text));
   }
   const whole = parseJson(text);
@@ -120,7 +120,7 @@ export function parseYaml(
   }
   const twice = nameTwice(document);
   if (twice !== null)
-    return err(`line ${lineAt(text, twice.at)}: expected each name once, found ${twice.name} again`);
+    return err(`line ${lineAt(text, twice.at)}: expected unique keys, found ${twice.name} twice`);
   try {
     const value: unknown = document.toJS({ maxAliasCount: -1 });
     return isWithin(value) ? ok({ document, value }) : err(tooMuch);
@@ -129,7 +129,7 @@ export function parseYaml(
   }
 }
 
-const tooMuch = `expected at most ${partsAtMost / 1e6} million values, nested at most ${deepest} deep, aliases written out`;
+const tooMuch = `expected at most ${partsAtMost / 1e6} million values, nested at most ${deepest} deep, after expanding aliases`;
 
 function nameTwice(
   document: Parameters<typeof visit>[0],

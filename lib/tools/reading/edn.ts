@@ -44,7 +44,7 @@ export function readEdn(text: string): Result<EdnFile, string> {
   }
 }
 
-const unfinished = "expected EDN that ends, with its brackets and quotes closed";
+const unfinished = "expected complete EDN, found an unclosed bracket or quote";
 
 /** Undefined for a value that is to be ignored: `#_ x`. */
 type Read = { readonly value: Json | undefined; readonly end: number };

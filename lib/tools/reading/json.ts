@@ -6,7 +6,8 @@ export function parseJson(text: string): Result<unknown, string> {
     return ok(JSON.parse(text));
   } catch {
     const { at, expected } = faultOf(text);
-    const found = at < text.length ? shown(String.fromCodePoint(text.codePointAt(at) ?? 0)) : "the end";
+    const found =
+      at < text.length ? shown(String.fromCodePoint(text.codePointAt(at) ?? 0)) : "the end of the input";
     return err(`expected JSON: line ${lineAt(text, at)}: expected ${expected}, found ${found}`);
   }
 }
@@ -57,12 +58,12 @@ const scalar = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null/y;
 const expectations = {
   value: "a value",
   valueOrEnd: 'a value or "]"',
-  name: "a name in double quotes",
-  nameOrEnd: 'a name in double quotes or "}"',
-  colon: '":" after a name',
+  name: "a key in double quotes",
+  nameOrEnd: 'a key in double quotes or "}"',
+  colon: '":" after a key',
   more: '"," or the closing bracket',
-  end: "nothing after its end",
-  text: "a text that ends on its line and has no \\ of its own",
+  end: "the end of the input",
+  text: "a string that is closed on the same line and has only valid \\ escapes",
 } as const;
 type State = keyof typeof expectations;
 

@@ -15,11 +15,11 @@ export function isGzip(bytes: Uint8Array): boolean {
  * mark, or the old Windows code page; lines end in \n afterwards, whatever ended them before.
  */
 export function textOf(bytes: Uint8Array): Result<string, string> {
-  if (startsWith(bytes, 0x50, 0x4b, 0x03, 0x04)) return err("This is a zip: unpack it first");
+  if (startsWith(bytes, 0x50, 0x4b, 0x03, 0x04)) return err("This is a zip archive: extract it first");
   const encoding = encodingOf(bytes);
   const text = encoding === "utf-8" ? utf8(bytes) : new TextDecoder(encoding).decode(bytes);
   if (text.trim() === "") return err("This file is empty");
-  if (text.includes("\0")) return err("This is no text: it holds bytes that stand for no character");
+  if (text.includes("\0")) return err("This is not a text file: it contains invalid characters");
   return ok(withoutFence(text.includes("\r") ? text.replace(/\r\n?/g, "\n") : text));
 }
 

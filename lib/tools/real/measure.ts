@@ -27,10 +27,10 @@ export function lookAround(): Here {
 /** Why a system cannot be started here and what would help, in words; null where it can. */
 export function hindrance({ packages }: Pick<RealSystem, "packages">, here: Here): string | null {
   if (!here.hasNetworks) {
-    return "Each site gets a network of its own, which takes root: sudo npm run conformance. A container must be a privileged one.";
+    return "Creating a network namespace for each site requires root: sudo npm run conformance. A container must be privileged.";
   }
   const missing = [...tools, ...packages].filter((name) => here.versionOf(name) === null);
-  return missing.length === 0 ? null : `Not installed here: ${installing(missing)}`;
+  return missing.length === 0 ? null : `Required packages are missing: ${installing(missing)}`;
 }
 
 /** Writes what a run came to among the results of the project; those of other versions go. */

@@ -94,9 +94,7 @@ async function untilReady(system: RealSystem, sites: readonly Site[]): Promise<v
     if (seen.every((one) => one?.keys.includes(key))) return sleep(acquaintedMs);
   }
   const logs = sites.map(({ disk }) => readFileSync(join(disk, "log"), "utf8").slice(-2000));
-  throw new Error(
-    `it did not begin its work within ${readyMs / 1000} s; its last words:\n${logs.join("\n")}`,
-  );
+  throw new Error(`the system was not ready within ${readyMs / 1000} s; last log lines:\n${logs.join("\n")}`);
 }
 
 /** The schedule strikes whoever leads: where members elect each other, that can be any of them. */
