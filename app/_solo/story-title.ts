@@ -1,4 +1,5 @@
 import { capital } from "@/lib/protocol/words";
+import { scenarioTitle } from "@/lib/scenario/bundled/titles";
 
-/** A story's name without its number in the catalogue of anomalies. */
-export const titleOf = (name: string) => capital(name.replace(/^A\d+ /, ""));
+/** A scenario's title without its number in the catalogue of anomalies. */
+export const titleOf = (name: string) => capital(scenarioTitle(name).replace(/^A\d+ /, ""));

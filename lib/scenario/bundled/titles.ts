@@ -43,7 +43,7 @@ const titles: Readonly<Record<string, string>> = {
     "A1 prevented: a synchronous write is acknowledged only after a replica has it",
   "A2 Split brain: nothing stops the old primary": "A2 Split brain: the old primary is not fenced",
   "A2 prevented: a lease ends the old reign before the new one begins, and a write may still be lost":
-    "A2 prevented: the old primary's lease expires before failover, but writes can still be lost",
+    "A2 prevented: the old primary's lease expires before failover, but data can still be lost",
   "A2 prevented without loss: a lease, and a replica's disk behind every answer":
     "A2 prevented without data loss: a lease plus synchronous replication",
   "A11 Double promotion: two sites take over because neither hears the other":
