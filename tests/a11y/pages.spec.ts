@@ -90,7 +90,7 @@ test("seat, console and screen at work have no faults", async ({ context }) => {
   for (const value of ["204", "305"]) await putUntilOk(first, "room", value);
   await expect(first.page.getByRole("button", { name: "Keep 305 for room" })).toBeVisible();
   expect(await faultsOf(first.page)).toEqual([]);
-  await console.getByRole("button", { name: "1 rule of your own" }).click();
+  await console.getByRole("button", { name: "1 merge rule" }).click();
   await expect(console.getByRole("group", { name: "Rule 1" })).toBeVisible();
   expect(await faultsOf(console)).toEqual([]);
 

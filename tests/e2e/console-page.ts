@@ -24,6 +24,6 @@ export async function chooseSystem(console: Page, title: string): Promise<void> 
 
 /** Takes what was chosen to the class, and waits until it runs. */
 export async function takeIt(console: Page): Promise<void> {
-  await console.getByRole("button", { name: "Use it", exact: true }).click();
+  await console.getByRole("button", { name: "Apply", exact: true }).click();
   await expect(console.getByRole("button", { name: "In use" })).toBeVisible();
 }

@@ -34,8 +34,8 @@ test("a deletion waits for the site that is away; when it is forgotten in time i
   const console = await context.newPage();
   await console.goto(lab.consoleUrl);
   await openSection(console, "How it works");
-  await console.getByText("The fine print").click();
-  await answer(console, "once every city has seen it", "after a time, whoever has seen it");
+  await console.getByText("Advanced settings").click();
+  await answer(console, "until every city has seen them", "for a fixed grace period");
   await answer(console, "30 s", "3 s");
   await takeIt(console);
   await expect

@@ -74,6 +74,6 @@ test("where its link is shared an outage has a title and a picture, at an addres
 test("any other story is found by a word of its cure, beside its fault", async ({ server, page }) => {
   await page.goto(`${server.origin}/news`);
   await page.getByRole("searchbox", { name: "Find a story" }).fill("synchronous replica");
-  await page.getByRole("link", { name: "The write that vanished", exact: true }).click();
+  await page.getByRole("link", { name: "The write that vanished in a failover", exact: true }).click();
   await expect(page.getByRole("list", { name: "The story so far" })).toBeVisible();
 });

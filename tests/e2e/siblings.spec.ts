@@ -24,7 +24,7 @@ test("two sites write one key across a cut: a student keeps one value, another w
   const console = await context.newPage();
   await console.goto(lab.consoleUrl);
   await openSection(console, "How it works");
-  await answer(console, "the later write stays", "both stay until somebody chooses");
+  await answer(console, "last-write-wins", "keeping siblings for the client");
   await takeIt(console);
   for (const { page } of [first, second])
     await expect(conflictsOf(page)).toContainText("No key holds several");
@@ -52,7 +52,7 @@ test("two sites write one key across a cut: a student keeps one value, another w
   await first.page.keyboard.press("Enter");
   for (const tab of [first, second]) {
     await until(tab, "has the room that was kept", ({ keys }) => keys.room === "305");
-    await expect(conflictsOf(tab.page)).toContainText("settled it: its writer had read both values");
+    await expect(conflictsOf(tab.page)).toContainText("whose client had read both values");
   }
 
   const merged = conflictsOf(second.page).getByRole("region", { name: "Settle cart" });
@@ -67,16 +67,16 @@ test("two sites write one key across a cut: a student keeps one value, another w
   await expect(conflictsOf(second.page)).toContainText("No key holds several");
 
   // The class writes its own rule, and from now on nobody need be asked about carts.
-  await answer(console, "both stay until somebody chooses", "your own rules decide");
-  await console.getByRole("button", { name: "0 rules of your own" }).click();
+  await answer(console, "keeping siblings for the client", "application rules");
+  await console.getByRole("button", { name: "0 merge rules" }).click();
   await console.getByRole("button", { name: "Add a rule" }).click();
-  await expect(console.getByText("Name a key, or the beginning of keys and a star")).toBeVisible();
-  await expect(console.getByRole("button", { name: "Use it", exact: true })).toBeDisabled();
+  await expect(console.getByText("Enter a key, or a prefix followed by *")).toBeVisible();
+  await expect(console.getByRole("button", { name: "Apply", exact: true })).toBeDisabled();
   const rule = console.getByRole("group", { name: "Rule 1" });
-  await rule.getByLabel("1. Key, or beginning and *").fill("cart*");
-  await rule.getByLabel("Concurrent values become").selectOption("union");
+  await rule.getByLabel("1. Key or prefix*").fill("cart*");
+  await rule.getByLabel("Merge strategy").selectOption("union");
   await takeIt(console);
-  await expect(first.page.getByText("The application's rules").first()).toBeVisible();
+  await expect(first.page.getByText("Application rules").first()).toBeVisible();
   await command(server, lab, { do: "cut", from: first.site, to: second.site });
   expect((await run(first, "put", "cart:9", ["tea"])).status).toBe("ok");
   expect((await run(second, "put", "cart:9", ["rice"])).status).toBe("ok");
@@ -112,7 +112,7 @@ test("couchdb: a branch that is not shown is kept, until a student keeps the one
   const { room } = (await until(second, "shows a room", ({ keys }) => "room" in keys)).keys;
   await open.getByRole("button", { name: `Keep ${room} for room` }).click();
   for (const { page } of [first, second]) {
-    await expect(conflictsOf(page)).toContainText("settled it: it was made upon both branches");
+    await expect(conflictsOf(page)).toContainText("which was based on both branches");
     await expect(conflictsOf(page)).toContainText("No key holds several");
   }
 });

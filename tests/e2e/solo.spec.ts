@@ -70,8 +70,8 @@ test("one person breaks a cluster, goes back, and sends a link that shows the sa
   // What is like its own stands first; the rest is found by a question, or by name.
   await expect(systems.nth(0)).toContainText("yours");
   await expect(systems.nth(1)).toContainText(/Redis|MySQL|keepalived/);
-  await page.getByLabel("Order of the systems").selectOption("May a saved write be lost?");
-  await expect(page.getByRole("row", { name: "Not by a crash or a cut" })).toBeVisible();
+  await page.getByLabel("Sort or group systems").selectOption("Can acknowledged writes be lost?");
+  await expect(page.getByRole("row", { name: "Not in a crash or partition" })).toBeVisible();
   await page.getByLabel("Find a system").fill("valkey");
   await expect(systems).toHaveCount(2);
 });
@@ -190,7 +190,9 @@ test("a story is chosen from the list, tells what happens when it happens, and r
   page,
 }) => {
   await page.goto(`${server.origin}/solo?scenario`);
-  await page.getByRole("link", { name: "An acknowledged write is lost by an asynchronous failover" }).click();
+  await page
+    .getByRole("link", { name: "Failover with asynchronous replication loses an acknowledged write" })
+    .click();
   const story = page.getByRole("list", { name: "The story so far" });
   await expect(story).toContainText("Alice writes x = A in Mumbai: saved.");
   await expect(story).not.toContainText("lost");

@@ -33,30 +33,32 @@ test("of a cut one is told who can write, and why the others cannot, once for al
   const served = { leaders: [], why: "Nobody leads here" };
   expect(
     told(aSide("The rest", [mumbai]), aSide("Lima", [lima], served), aSide("Lagos", [lagos], served)),
-  ).toBe("The rest can write. Lima and Lagos copy nothing; only cities without a site are still served.");
+  ).toBe(
+    "The rest can write. Lima and Lagos cannot replicate; only clients in cities without a site are still served.",
+  );
   expect(told(aSide("North", [tokyo]), aSide("South", [lima, lagos]))).toBe(
-    "North and South go on writing, and none hears what the other saved.",
+    "North and South keep accepting writes, but cannot replicate them to each other.",
   );
 });
 
 test("what was put right is told as right, and never as another fault", () => {
   const slow = { do: "link", from: mumbai, to: lima, oneWay: false, delayMs: 1000 } as const;
   const faults = reduceFaults(noFaults, slow, sites);
-  expect(consequenceOf(slow, [podOf({ faults })], true)).toBe("Lima hears what Mumbai has saved 1 s later.");
+  expect(consequenceOf(slow, [podOf({ faults })], true)).toBe("Writes from Mumbai reach Lima 1 s later.");
   expect(consequenceOf({ ...slow, delayMs: 0 }, [podOf()], true)).toBeNull();
   expect(consequenceOf({ do: "clock", site: lima, skewMs: 0 }, [podOf()], true)).toBe(
-    "Lima has the right time again.",
+    "Lima’s clock is correct again.",
   );
   const stillCut = reduceFaults(noFaults, { do: "cut", from: lagos, to: tokyo, oneWay: false }, sites);
   const mend = { do: "mend", from: mumbai, to: lima, oneWay: false } as const;
-  expect(consequenceOf(mend, [podOf({ faults: stillCut })], true)).not.toContain("Every city");
+  expect(consequenceOf(mend, [podOf({ faults: stillCut })], true)).not.toContain("All cities");
   expect(consequenceOf({ do: "repair" }, [podOf()], false)).not.toContain("Every city is up");
 });
 
 test("of a copy that dies one is told whether the leader can go on without it", () => {
   const crash = { do: "crash", site: lima, disk: "kept" } as const;
   expect(consequenceOf(crash, [podOf()], true)).toBe(
-    "Lima is down. Mumbai still leads. It waits for no copy, so writes go on.",
+    "Lima is down. Mumbai is still the primary. Replication is asynchronous, so writes continue.",
   );
   const dead = sites.map((id) =>
     aSite(id, { role: id === mumbai ? "primary" : "replica", status: id === mumbai ? "alive" : "dead" }),

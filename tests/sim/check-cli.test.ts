@@ -134,7 +134,7 @@ describe("recorded histories on the command line", () => {
       "{:process 0, :type :invoke, :f :frobnicate, :value []}",
       "u.edn: no known workload has :frobnicate (line 1): registers",
     ],
-    ["EDN that never ends", "e.edn", "[{:process 0", "e.edn: expected EDN that ends"],
+    ["EDN that never ends", "e.edn", "[{:process 0", "e.edn: expected complete EDN"],
   ])(
     "%s is refused in one line, and the good file beside it is not judged",
     async (_, name, text, complaint) => {

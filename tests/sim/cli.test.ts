@@ -17,14 +17,18 @@ const plain = { name: "plain", durationMs: 1000, sites: ["mumbai", "pune"] };
 
 describe("a scenario that is wrong is refused in one line, with nothing on stdout", () => {
   const cases: readonly (readonly [string, unknown, string])[] = [
-    ["unknown field", { ...plain, traffik: [] }, "$.traffik: expected no field"],
+    ["unknown field", { ...plain, traffik: [] }, "$.traffik: expected a known field"],
     ["missing field", { name: "x", sites: ["pune"] }, "$.durationMs: expected number"],
     [
       "duplicate site",
       { ...plain, sites: ["pune", "pune"] },
-      "$.sites[1]: found pune, expected each site once",
+      "$.sites[1]: found pune, expected each site to appear only once",
     ],
-    ["unknown city", { ...plain, sites: ["atlantis"] }, "$.sites[0]: found atlantis, expected a city"],
+    [
+      "unknown city",
+      { ...plain, sites: ["atlantis"] },
+      "$.sites[0]: found atlantis, expected a built-in city",
+    ],
     [
       "unknown preset",
       { ...plain, cluster: { preset: "paxos" } },
@@ -43,7 +47,7 @@ describe("a scenario that is wrong is refused in one line, with nothing on stdou
     [
       "unknown site in a verb",
       { ...plain, timeline: [{ atMs: 1, do: "crash", site: "delhi" }] },
-      "$.timeline[0].site: found delhi, expected a site of this scenario: mumbai, pune",
+      "$.timeline[0].site: found delhi, expected a site in this scenario: mumbai, pune",
     ],
     [
       "unknown site in a group",

@@ -32,14 +32,14 @@ describe("npm run conformance", () => {
 
   test("prints what the real system and its miniature did, side by side", async () => {
     const { status, stdout } = await conformance.run("--recorded", "etcd-raft", "--fault", "isolate");
-    expect(stdout).toContain("alike: isolate for 4 timeouts");
-    expect(stdout).toMatch(/^1 runs: 1 as the real one, 0 not as recorded\.$/m);
+    expect(stdout).toContain("matches: isolate for 4 timeouts");
+    expect(stdout).toMatch(/^1 runs: 1 matching the real system, 0 with unexplained differences\.$/m);
     expect(status).toBe(0);
   });
 
   test("names what it was given where it knows no such system", async () => {
     const { status, stderr } = await conformance.run("oracle");
-    expect(stderr).toContain("found oracle, expected some of postgres-async, postgres-sync");
+    expect(stderr).toContain("found oracle, expected one or more of postgres-async, postgres-sync");
     expect(status).toBe(2);
   });
 });
@@ -56,7 +56,7 @@ describe("where a real system cannot be started, its tool says what is missing",
   test("packages, with the command that installs them and stops what they start", () => {
     const versionOf = (name: string) => (name === "postgresql" ? "15" : null);
     expect(hindrance(patroni, { hasNetworks: true, versionOf })).toBe(
-      "Not installed here: apt-get install --no-install-recommends util-linux iproute2 socat patroni && systemctl disable --now patroni",
+      "Required packages are missing: apt-get install --no-install-recommends util-linux iproute2 socat patroni && systemctl disable --now patroni",
     );
   });
 

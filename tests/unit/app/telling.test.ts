@@ -17,7 +17,7 @@ function told(id: string): readonly string[] {
 
 test("a story is told by what was done, what people did, and what became of it, each at its moment", () => {
   expect(told("a1-acknowledged-write-lost")).toEqual([
-    "Mumbai cut off.",
+    "Mumbai isolated.",
     "Alice writes x = A in Mumbai: saved.",
     "Mumbai crashed.",
     "Pune leads now. Before, Mumbai did.",

@@ -25,10 +25,10 @@ const told = (ask: string, rows: readonly WhatIfRow[]) => {
 test("a run is varied by its whole system, or by one answer of the workbench; its own stands first or is marked", () => {
   const [systems, ...answers] = changes;
   expect(systems?.variants.slice(0, 2).map(({ id }) => id)).toEqual(["postgres-async", "etcd-raft"]);
-  const confirmed = answers.find(({ ask }) => ask === "When is a write confirmed?");
+  const confirmed = answers.find(({ ask }) => ask === "When is a write acknowledged?");
   expect(confirmed?.variants.length).toBeGreaterThan(3);
   expect(confirmed?.variants.filter(({ isMine }) => isMine).map(({ name }) => name)).toEqual([
-    "The leader has it",
+    "The primary has it (asynchronous)",
   ]);
 });
 
@@ -47,10 +47,10 @@ test("rows are found by a name or a question; what is like one's own stands firs
     ["Similar to yours", "redis-cluster"],
     ["Other systems", "yjs", "etcd-raft", "kafka"],
   ]);
-  expect(shown("", "Who may write?")).toEqual([
-    ["One city leads, the others copy it", "redis-cluster", "postgres-async", "kafka"],
-    ["Most cities agree on every write", "etcd-raft"],
-    ["Every city takes writes", "yjs"],
+  expect(shown("", "Who accepts writes?")).toEqual([
+    ["Active-passive: one primary", "redis-cluster", "postgres-async", "kafka"],
+    ["Consensus: a majority commits", "etcd-raft"],
+    ["Active-active: every city", "yjs"],
   ]);
   // Valkey is named in the title alone.
   expect(shown("VALK", byLoss)).toEqual([[null, "redis-cluster", "postgres-async"]]);

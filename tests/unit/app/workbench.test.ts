@@ -67,7 +67,7 @@ test("each system reads as whole sentences, whose every answer is a cluster or s
     const { main, finePrint } = readAloud({ cluster: cluster.value, sites });
     for (const sentence of [...main, ...finePrint]) {
       expect(aloud(cluster.value, sentence), name).toMatch(/^[A-Z0-9].*\.$/);
-      expect(aloud(cluster.value, sentence), name).not.toContain("something else");
+      expect(aloud(cluster.value, sentence), name).not.toContain("a custom setting");
     }
     for (const patch of phrasesOf(cluster.value).flatMap(patchesOf)) {
       const result = after({ cluster: cluster.value, sites }, patch);
@@ -95,13 +95,13 @@ test("that last write wins loses votes with nothing broken stands among what it 
     return cluster.ok ? promisesOf(cluster.value)[0] : null;
   };
   expect(first("dynamodb-global-tables")).toEqual({
-    text: "Of two votes at once one is lost",
+    text: "Conflicting writes are lost",
     isKept: false,
   });
-  expect(first("postgres-async")?.text).toBe("A saved vote may be lost");
+  expect(first("postgres-async")?.text).toBe("Acknowledged writes can be lost");
   // One disk has it until it is sent on; a majority has what etcd confirms.
-  expect(first("yjs")).toEqual({ text: "A saved vote survives, if its city does", isKept: true });
-  expect(first("etcd-raft")?.text).toBe("A saved vote survives");
+  expect(first("yjs")).toEqual({ text: "Writes survive if their city does", isKept: true });
+  expect(first("etcd-raft")?.text).toBe("Acknowledged writes survive");
 });
 
 test("where a function merges, the workbench says that delivery is causal and offers no other", () => {
@@ -112,6 +112,6 @@ test("where a function merges, the workbench says that delivery is causal and of
       .finePrint.map((sentence) => aloud(cluster, sentence))
       .join(" ");
   };
-  expect(said("app")).toContain("takes effect after all that its author had seen");
-  expect(said("lww")).toContain("takes effect as it arrives");
+  expect(said("app")).toContain("applied in causal order");
+  expect(said("lww")).toContain("applied on arrival");
 });

@@ -278,8 +278,8 @@ test("what the teacher says is true when it is said: nothing has broken before t
   room.tick(100);
   room.send({ type: "next", atMs: 5000, here });
   expect(says()).toMatchObject({
-    say: "Vote, and keep voting. In a moment we cut off the leader.",
-    next: "Cut off the leader",
+    say: "Vote, and keep voting. In a moment we isolate the leader.",
+    next: "Isolate the leader",
   });
   room.tick(5100);
   expect(says()).toMatchObject({ say: "Break.", next: "Crash the leader" });

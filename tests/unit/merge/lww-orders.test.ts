@@ -41,7 +41,7 @@ test("[M61] couchbase: the more updates win over the later one, and the receipt 
   pune.write(put("later"), 9000);
   expect(shown(lima, pune)).toBe("two");
   const why = lima.store.receipts().find(({ merge, op }) => merge === "lww" && op === "pune-1:1")?.why;
-  expect(why).toContain("has more updates behind it, whichever is later");
+  expect(why).toContain("has the higher update count, which outranks the timestamp");
   // A clock that runs behind loses nothing of what has been read.
   pune.write(put("read and replaced"), 3);
   expect(shown(lima, pune)).toBe("read and replaced");
@@ -64,7 +64,7 @@ test("[M61] active-directory: a deletion stays, however often others change the 
   for (const value of ["once", "twice", "a third time"]) pune.write(put(value), 90_000);
   expect(shown(lima, pune)).toBeNull();
   const why = pune.store.receipts().find(({ merge, op }) => merge === "lww" && op === "pune-1:3")?.why;
-  expect(why).toContain("is a deletion, which comes first");
+  expect(why).toContain("is a delete, which takes priority");
   lima.write(put("made anew"), 3000);
   expect(shown(lima, pune)).toBe("made anew");
 });

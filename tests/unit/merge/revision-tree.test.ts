@@ -19,7 +19,7 @@ test("[M50] the branch of more edits is shown everywhere, whichever is later; th
   }
   const lost = pune.store.receipts().find(({ merge, op }) => merge === rule && op === "pune-1:1");
   expect(lost).toMatchObject({ outcome: "sibling", by: "lima-1:2" });
-  expect(lost?.why).toContain("2 edits and this one 1");
+  expect(lost?.why).toContain("2 edits and this one has 1");
 });
 
 test("[M50] branches of equal length: the greater hash is shown, at every site the same", () => {

@@ -32,7 +32,7 @@ test("[M21] A8: a put by a session that has read a part replaces that part; one 
   expect(why).toContain("A false sibling");
   const v1 = site.store.receipts().find(({ merge, op }) => merge === "siblings" && op === "lima-1:1");
   expect(v1).toMatchObject({ outcome: "overwritten", unseen: false, by: "lima-1:3" });
-  expect(v1?.why).toBe("lima-1:3 replaced it: its writer had read it.");
+  expect(v1?.why).toBe("It was replaced by lima-1:3, whose client had read it.");
 });
 
 test("[M21] a write that had read another may come first: what it replaced does not come back", () => {

@@ -84,11 +84,12 @@ test("combinations that no system could run are refused with the reason", () => 
   expect(refused({ detector: { heartbeatMs: 3000 } })).toEqual({
     path: "$.detector.heartbeatMs",
     expected:
-      "expected a timeout longer than a heartbeat: after 3000 ms without one every 3000 ms everybody would be dead all the time",
+      "expected a timeout longer than the heartbeat interval: a 3000 ms timeout with heartbeats every 3000 ms would declare healthy sites dead",
   });
   expect(refused({ detector: { timeoutMs: 800, heartbeatMs: 400 } })).toEqual({
     path: "$.detector.timeoutMs",
-    expected: "expected a lease that lasts from one heartbeat to the next: a timeout of at least 900 ms",
+    expected:
+      "expected a lease that lasts from one heartbeat to the next: the failure timeout must be at least 900 ms",
   });
   const tooShort = resolveCluster({ detector: { timeoutMs: 700, heartbeatMs: 100 } });
   expect(tooShort).toMatchObject({ ok: false, error: { path: "$.detector.timeoutMs" } });

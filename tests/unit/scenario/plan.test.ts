@@ -75,10 +75,12 @@ test("a value that fits no shape is told of those it is nearest to", () => {
 });
 
 test("what was given is named short, on one line, and only where a name, a number or a switch stands", () => {
-  expect(refusal({ sites: ["atlantis"] })).toMatch(/^\$\.sites\[0\]: found atlantis, expected a city/);
+  expect(refusal({ sites: ["atlantis"] })).toMatch(
+    /^\$\.sites\[0\]: found atlantis, expected a built-in city/,
+  );
   expect(refusal({ cluster: { preset: "two\nlines" } })).toMatch(/: found "two\\nlines", expected a preset/);
   expect(refusal({ cluster: { preset: "x".repeat(60) } })).toContain(`found ${"x".repeat(40)}…, expected`);
-  expect(refusal({ traffik: [] })).toBe("$.traffik: expected no field of this name");
+  expect(refusal({ traffik: [] })).toBe("$.traffik: expected a known field name");
   expect(refusal({ durationMs: undefined })).toBe("$.durationMs: expected number, found nothing");
   expect(jsonPath(["a", 0, "b c"])).toBe('$.a[0]["b c"]');
 });

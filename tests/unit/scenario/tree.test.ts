@@ -15,12 +15,12 @@ test("a tree of upstreams is accepted, also where it is deep and names the prima
 
 test("sites that follow each other in a circle, or themselves, or strangers, are refused with the reason", () => {
   expect(whyNoTree(tree(["delhi", "delhi"]), sites)).toBe(
-    "expected every chain of upstreams to end at the primary: delhi follows delhi and so on",
+    "expected every chain of upstreams to end at the primary: delhi follows delhi, which forms a cycle",
   );
   expect(whyNoTree(tree(["lagos", "pune"], ["pune", "delhi"], ["delhi", "pune"]), sites)).toBe(
-    "expected every chain of upstreams to end at the primary: pune follows delhi follows pune and so on",
+    "expected every chain of upstreams to end at the primary: pune follows delhi follows pune, which forms a cycle",
   );
-  expect(whyNoTree(tree(["delhi", "osaka"]), sites)).toContain("osaka is none of them");
+  expect(whyNoTree(tree(["delhi", "osaka"]), sites)).toContain("osaka is not in the cluster");
 });
 
 test("a scenario with upstreams that are no tree is refused at its own path", () => {

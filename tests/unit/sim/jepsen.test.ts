@@ -224,7 +224,9 @@ test("what is not judged is called by its own name", () => {
     ["0", "invoke", "read", "nil"],
     ["0", "ok", "read", "{0 10, 1 10}"],
   ]);
-  expect(refusal(bank)).toContain("this is the bank workload: registers, locks, sets");
+  expect(refusal(bank)).toContain(
+    "this is the bank workload: the supported workloads are registers, locks, sets",
+  );
   expect(
     refusal(
       edn([
@@ -251,7 +253,7 @@ test("what is not judged is called by its own name", () => {
         ["0", "ok", "read", "[0 [1]]"],
       ]),
     ),
-  ).toContain("no known workload has :write :read with such values");
+  ).toContain("no known workload has :write :read with these values");
   expect(
     refusal(
       edn([
@@ -269,7 +271,7 @@ test("what is not judged is called by its own name", () => {
         ["0", "ok", "add", "1"],
       ]),
     ),
-  ).toBe("line 2: expected process 0 to have called");
+  ).toBe("line 2: expected an earlier invocation by process 0");
   expect(
     refusal(
       edn([

@@ -17,7 +17,7 @@ test("YAML: a name that stands twice is found among thirty thousand, and its lin
   const names = Array.from({ length: 30_000 }, (_, i) => `k${i}: 1`);
   expect(readYaml(names.join("\n"))).toMatchObject({ ok: true });
   expect(readYaml([...names.slice(0, 9), "k3: 2"].join("\n"))).toMatchObject({
-    error: 'line 10: expected each name once, found "k3" again',
+    error: 'line 10: expected unique keys, found "k3" twice',
   });
   expect(readYaml(`name: ${"x".repeat(5_000_000)}`)).toMatchObject({
     error: expect.stringContaining("at most 2 MB"),
@@ -50,7 +50,7 @@ test("a scenario that no memory holds is refused with what to change, and by the
     },
   });
   expect(busy(10)).toMatchObject({
-    error: { path: "$.traffic", expected: expect.stringContaining("at most 5000 operations a second") },
+    error: { path: "$.traffic", expected: expect.stringContaining("at most 5000 operations per second") },
   });
 });
 

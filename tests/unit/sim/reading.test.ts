@@ -55,14 +55,14 @@ test("what is no text is called by its name, and a file that was cut off is read
 
 test("an error of JSON or YAML names the line and what was expected there", () => {
   const broken: readonly (readonly [string, number, string])[] = [
-    ['{\n  "a": 1,\n}', 3, "a name in double quotes, found }"],
+    ['{\n  "a": 1,\n}', 3, "a key in double quotes, found }"],
     ["[1,\n2,\n]", 3, "a value, found ]"],
     ['{"a": 1\n "b": 2}', 2, '"," or the closing bracket, found "'],
-    ['{"a" 1}', 1, '":" after a name, found 1'],
+    ['{"a" 1}', 1, '":" after a key, found 1'],
     ['{"a": [1, 2}', 1, '"," or the closing bracket, found }'],
-    ['{"a": "C:\\data"}', 1, "a text"],
-    ['{"a": "b\n"}', 1, "a text"],
-    ['{"a": 1} x', 1, "nothing after its end, found x"],
+    ['{"a": "C:\\data"}', 1, "a string"],
+    ['{"a": "b\n"}', 1, "a string"],
+    ['{"a": 1} x', 1, "the end of the input, found x"],
     ['{"a": \u001b}', 1, "found U+001B"],
     ['{"a": [', 1, "found the end"],
   ];
