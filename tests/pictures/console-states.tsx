@@ -161,7 +161,11 @@ export const consoleStates: readonly PageState[] = [
     draw: () => (
       <Console
         lab={plain}
-        deeds={[{ press: "Details" }, { press: "the leader has it" }, { press: "one copy has it too" }]}
+        deeds={[
+          { press: "Details" },
+          { press: "the primary has it (asynchronous)" },
+          { press: "one replica has it (synchronous)" },
+        ]}
       />
     ),
   },
