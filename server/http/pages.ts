@@ -11,6 +11,7 @@ import { nextBuild, pageDataPath, root } from "../place";
 import type { PageHandler } from "./front-door";
 import { sendError } from "./respond";
 import { createTurns } from "./router";
+import { withoutTrailingPunctuation } from "./trailing-punctuation";
 import { visitorOf } from "./visitor";
 
 const staticPrefix = "/_next/static/";
@@ -32,7 +33,9 @@ export async function startPages(
   const handle = app.getRequestHandler();
   const visitor = ({ headers, socket }: IncomingMessage) => visitorOf(config, headers, socket.remoteAddress);
 
-  const render: PageHandler = (request, response, nonce) => {
+  const render: PageHandler = async (request, response, nonce) => {
+    const intended = withoutTrailingPunctuation(request.url ?? "/");
+    if (intended !== null) return void response.writeHead(307, { Location: intended }).end();
     Object.assign(request.headers, {
       // Next takes the nonce for its own scripts from this request header.
       "content-security-policy": `script-src 'nonce-${nonce}'`,
