@@ -12,6 +12,7 @@ import { useStore } from "../_kit/use-store";
 import { Wordmark } from "../_kit/wordmark";
 import { openOnce } from "../_lab/open-once";
 import { RefusedPage } from "../_lab/refused-page";
+import { useRedacted } from "../_lab/use-redacted";
 import { namesOfClass } from "../_site/names";
 import { DoLink } from "./do-button";
 import { Frame, Headline, Say } from "./frame";
@@ -42,7 +43,7 @@ export function SeatEntry({ code }: { readonly code: string }) {
 
 /** Draws a seat in whichever phase of its life it is. */
 function SeatPage({ seat, code }: { readonly seat: Seat; readonly code: string }) {
-  const view = useStore(seat.store);
+  const view = useRedacted(useStore(seat.store));
   const title = view.phase === "running" ? `${view.city}, ${roleOf(view)}` : "Joining";
   useEffect(() => {
     document.title = `${title} · Faultline`;

@@ -47,7 +47,7 @@ export const goods = ["Tent", "Rope", "Stove", "Torch", "Water", "Bread"] as con
  * One for each side of a cut, which no other side can pack. A class of a dozen packs all goods on both sides, and then
  * no merge rule could lose any.
  */
-const finds = ["Skis", "Fins", "Kite", "Drum"] as const;
+export const finds = ["Skis", "Fins", "Kite", "Drum"] as const;
 
 /** What the side of a site has found, given the sites of each side; null while the network is whole. */
 export function findOf(sides: readonly (readonly SiteId[])[], site: SiteId): string | null {

@@ -1,4 +1,3 @@
-import type { ServerResponse } from "node:http";
 import { pipeline } from "node:stream/promises";
 import { z } from "zod";
 import { err, ok, type Result } from "../../lib/kernel/result";
@@ -20,6 +19,7 @@ import { actRowsOf, classReportOf, reportTokenOf } from "../lab/class/report";
 import { runCommand } from "../lab/commands";
 import type { Lab } from "../lab/lab";
 import type { Labs } from "../lab/labs";
+import { redactReport, redactTrace } from "../lab/redact";
 import { type LabState, podOf } from "../lab/state";
 import type { Metrics } from "../metrics";
 import type { Pod } from "../pod/pod";
@@ -129,6 +129,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
       handle: (exchange) => claim(options, (hasSeat) => findLab(exchange, hasSeat), exchange),
     },
     { method: "POST", path: "/api/labs/:code/command", handle: withKey(command) },
+    { method: "GET", path: "/api/labs/:code/student-text", handle: withKey(sendStudentText) },
     {
       method: "GET",
       path: "/api/labs/:code/lesson-report",
@@ -137,10 +138,10 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
     {
       method: "GET",
       path: "/api/labs/:code/trace",
-      handle: withRecordings(async (lab, { request, response }) => {
-        const pod = recordedPod(lab, request.url);
-        if (pod.ok) await sendTrace(response, store, lab, pod.value);
-        else sendError(response, pod.error);
+      handle: withRecordings(async (lab, exchange) => {
+        const pod = recordedPod(lab, exchange.request.url);
+        if (pod.ok) await sendTrace(exchange, store, lab, pod.value);
+        else sendError(exchange.response, pod.error);
       }),
     },
     {
@@ -241,7 +242,12 @@ async function sendLessonReport({ rateLimits }: ApiOptions, lab: Lab, exchange: 
   await Promise.all(lab.pods().map((pod) => pod.recall()));
   const report = classReportOf(lab.state(), lab.pods());
   if (report === null) sendError(response, apiError("NOT_FOUND", "This lab has no lesson."));
-  else sendJson(response, 200, report);
+  else sendJson(response, 200, redactReport(report, lab.state().removedText));
+}
+
+async function sendStudentText(lab: Lab, { request, response }: Exchange): Promise<void> {
+  const query = new URL(request.url ?? "/", "http://lab").searchParams.get("q") ?? "";
+  sendJson(response, 200, await lab.studentText.search(query));
 }
 
 async function command(lab: Lab, { request, response }: Exchange): Promise<void> {
@@ -351,7 +357,10 @@ function traceHeader(lab: Lab, pod: PodId): TraceHeader {
 }
 
 /** Streams a pod's trace as JSON lines, a batch at a time, as fast as the reader takes it. */
-async function sendTrace(response: ServerResponse, store: LabStore, lab: Lab, pod: PodId): Promise<void> {
+async function sendTrace(exchange: Exchange, store: LabStore, lab: Lab, pod: PodId): Promise<void> {
+  const { response } = exchange;
+  // Students can open the replay from the report. Only the teacher's own download keeps removed text.
+  const masked = matchesHash(keyOf(exchange) ?? "", lab.state().keyHash) ? [] : lab.state().removedText;
   await lab.pod(pod)?.trace.flush();
   response.writeHead(200, {
     "Content-Type": "application/x-ndjson; charset=utf-8",
@@ -360,7 +369,8 @@ async function sendTrace(response: ServerResponse, store: LabStore, lab: Lab, po
   });
   const lines = async function* () {
     yield `${JSON.stringify(traceHeader(lab, pod))}\n`;
-    yield* traceLines(store, lab.code, pod, podOf(lab.state(), pod).sites);
+    for await (const batch of traceLines(store, lab.code, pod, podOf(lab.state(), pod).sites))
+      yield redactTrace(batch, masked);
   };
   await pipeline(lines, response).catch((error: unknown) => {
     // The client has closed the connection.

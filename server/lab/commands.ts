@@ -120,6 +120,14 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     case "phase":
       await lab.log.commit({ type: "phase", name: verb.name });
       return heardByAll(lab);
+    case "removeText":
+    case "restoreText": {
+      const { id } = verb;
+      const isKnown = lab.state().removedText.includes(id) || (await lab.studentText.has(id));
+      if (!isKnown) return refuse("id: no student text has this id.");
+      await lab.log.commit({ type: "text-moderated", id, isRemoved: verb.do === "removeText" });
+      return heardByAll(lab);
+    }
     case "addBots": {
       const refused = await lab.crowd.add(verb.count);
       return refused === null ? ok({ unreached: [] }) : refuse(refused);

@@ -119,6 +119,7 @@ export const labEventSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("locked"), locked: z.boolean() }),
   z.object({ type: z.literal("frozen"), frozen: z.boolean() }),
   z.object({ type: z.literal("phase"), name: z.string() }),
+  z.object({ type: z.literal("text-moderated"), id: z.string(), isRemoved: z.boolean() }),
   z.object({ type: z.literal("lesson"), event: lessonEventSchema }),
 ]);
 export type LabEvent = z.infer<typeof labEventSchema>;

@@ -14,8 +14,10 @@ import { type Conductor, createConductor, progressOf } from "./class/conductor";
 import { type Crowd, createCrowd } from "./class/crowd";
 import { createPastActs, type PastActs } from "./class/past-acts";
 import { classPicture, createWords } from "./class/picture";
+import { redactPicture } from "./redact";
 import { createSeating, type Seating } from "./seating";
 import type { LabLog, LabState } from "./state";
+import { createStudentTextIndex, type StudentTextIndex } from "./student-text";
 
 /** One class: its pods at work, and its seats. */
 export type Lab = {
@@ -29,6 +31,7 @@ export type Lab = {
   readonly conductor: Conductor | null;
   readonly crowd: Crowd;
   readonly pastActs: PastActs;
+  readonly studentText: StudentTextIndex;
   readonly picture: () => LabPicture;
   /** A page has come to look on. */
   readonly welcome: Broadcast["welcome"];
@@ -122,13 +125,19 @@ export async function openLab(options: LabOptions): Promise<Lab> {
   }
 
   function picture(): LabPicture {
-    const { title, phase, locked, frozen, expiresAtMs } = state();
+    const { title, phase, locked, frozen, expiresAtMs, removedText } = state();
     const expiresAt = new Date(expiresAtMs).toISOString();
-    return {
-      ...{ code, title, phase, locked, frozen, expiresAt },
+    const original = {
+      code,
+      title,
+      phase,
+      locked,
+      frozen,
+      expiresAt,
       ...classPicture(state(), seating, progress(), allPods()[0]),
       pods: allPods().map((pod) => uncrowded(pod.picture())),
     };
+    return redactPicture(original, removedText);
   }
 
   const open = state().pods.filter(({ isClosed }) => !isClosed);
@@ -156,6 +165,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     conductor,
     crowd,
     pastActs,
+    studentText: createStudentTextIndex(store, state),
     picture,
     pods: allPods,
     pod: (id) => pods.get(id) ?? null,

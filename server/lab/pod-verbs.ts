@@ -24,7 +24,7 @@ export type VerbAnswer = Result<Done, ApiError>;
 export type PodVerb = Exclude<CommandVerb, { do: ClassVerbName }>;
 /** These concern the whole class, whatever pods it has. */
 export const classVerbs = [
-  ...["freeze", "unfreeze", "lock", "unlock", "phase"],
+  ...["freeze", "unfreeze", "lock", "unlock", "phase", "removeText", "restoreText"],
   ...["next", "back", "skip", "takeaway", "act", "choose", "stop", "go", "addBots"],
 ] as const satisfies readonly CommandVerb["do"][];
 type ClassVerbName = (typeof classVerbs)[number];

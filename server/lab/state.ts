@@ -79,6 +79,8 @@ export type LabState = {
   readonly phase: string;
   readonly locked: boolean;
   readonly frozen: boolean;
+  /** The `textId` of each text that the teacher has removed. */
+  readonly removedText: readonly string[];
   readonly pods: readonly LabPod[];
   readonly seats: readonly SeatState[];
   /** Highest incarnation ever given in each place: a new seat there goes on counting. */
@@ -102,6 +104,7 @@ export function createdLab(event: LabEventOf<"created">): LabState {
   return {
     ...{ ...facts, createdAtMs: atMs, phase: "lobby", locked: false, frozen: false },
     ...{ pods: [], seats: [], incarnations: {} },
+    removedText: [],
     class: lesson === null ? null : { lesson, way: lobby },
   };
 }
@@ -155,6 +158,10 @@ function reduceLab(lab: LabState, event: LabEvent): LabState {
       return { ...lab, frozen: event.frozen };
     case "phase":
       return { ...lab, phase: event.name };
+    case "text-moderated": {
+      const others = lab.removedText.filter((id) => id !== event.id);
+      return { ...lab, removedText: event.isRemoved ? [...others, event.id] : others };
+    }
     case "lesson":
       return { ...lab, class: conducted(lab.class, event.event) };
     default:

@@ -5,6 +5,7 @@ import { votersOf } from "@/lib/protocol/deciders";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { SeatSide } from "@/lib/protocol/lab/seat-picture";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
+import { useRedactor } from "../../_lab/use-redacted";
 import { countWord } from "../../_screen/words";
 import { type NameOf, valueWords } from "../../_site/names";
 import { longChars } from "../frame";
@@ -128,6 +129,7 @@ export function useTaskValue(seat: Seat, view: RunningSeat, { do: deed, key }: A
   const reads = (deed === "write" || deed === "cart") && asksOthers(view);
   const [read, setRead] = useState<{ readonly value: Json; readonly after: unknown } | null>(null);
   const written = view.ops.find(({ op, outcome }) => op.f !== "get" && outcome !== null)?.outcome;
+  const redactor = useRedactor(view.picture);
   const latest = useRef(0);
   const [inOrder] = useState(createArrivalOrder);
   // What was just written is read again at once.
@@ -146,7 +148,7 @@ export function useTaskValue(seat: Seat, view: RunningSeat, { do: deed, key }: A
   }, [seat, key, reads, written]);
   const own = view.part === "site" ? (view.engine.keys[key]?.value ?? null) : null;
   return reads && read !== null
-    ? { value: read.value, isFresh: read.after === written, inOrder }
+    ? { value: redactor?.value(read.value) ?? read.value, isFresh: read.after === written, inOrder }
     : { value: own, isFresh: !reads, inOrder };
 }
 

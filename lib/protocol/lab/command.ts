@@ -33,6 +33,9 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   z.strictObject({ do: z.literal("lock") }),
   z.strictObject({ do: z.literal("unlock") }),
   z.strictObject({ do: z.literal("kick"), site: siteIdSchema }),
+  /** Masks something that a student typed, or shows it again. The ids come from `GET …/student-text`. */
+  z.strictObject({ do: z.literal("removeText"), id: z.string().check(z.maxLength(32)) }),
+  z.strictObject({ do: z.literal("restoreText"), id: z.string().check(z.maxLength(32)) }),
   /** "Heal everything": links, clocks, disks and pauses are as they were, and crashed sites start. */
   z.strictObject({ do: z.literal("repair") }),
   /** So many more cities that the server itself runs. */

@@ -111,6 +111,8 @@ export const labPictureSchema = z.object({
   locked: z.boolean(),
   frozen: z.boolean(),
   expiresAt: z.string(),
+  /** The `textId` of each text that the teacher has removed; absent if there are none. */
+  removedText: z.optional(z.array(z.string())),
   /** Everybody's city; a class is one map, whatever its pods are. */
   cities: z.array(cityPictureSchema),
   /** Null in a lab without a lesson. */

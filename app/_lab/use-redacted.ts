@@ -1,0 +1,38 @@
+import { useMemo } from "react";
+import type { EngineSnapshot } from "@/lib/engine/types";
+import { createRedactor, type Redactor } from "@/lib/protocol/lab/redaction";
+import type { RunningSeat, SeatView } from "@/lib/session/view-model";
+
+/** Null while the teacher has removed nothing. */
+export function useRedactor(picture: RunningSeat["picture"]): Redactor | null {
+  // Every update brings a new array, and the redactor's cache has to outlive it.
+  const ids = picture?.removedText?.join() ?? "";
+  return useMemo(() => (ids === "" ? null : createRedactor(ids.split(","))), [ids]);
+}
+
+/** A seat's view with the text masked that the teacher has removed. */
+export function useRedacted(view: SeatView): SeatView {
+  const redactor = useRedactor(view.phase === "running" ? view.picture : null);
+  return useMemo(() => {
+    if (redactor === null || view.phase !== "running") return view;
+    const { within } = redactor;
+    const own = { ops: within(view.ops), lost: within(view.lost), missedAct: within(view.missedAct) };
+    if (view.part !== "site") return { ...view, ...own };
+    return { ...view, ...own, story: within(view.story), engine: redactEngine(view.engine, redactor) };
+  }, [view, redactor]);
+}
+
+function redactEngine(engine: EngineSnapshot, { text, value, within }: Redactor): EngineSnapshot {
+  return {
+    ...engine,
+    keys: Object.fromEntries(
+      Object.entries(engine.keys).map(([key, state]) => [
+        text(key),
+        { ...within(state), ...(state.conflicts && { conflicts: state.conflicts.map(value) }) },
+      ]),
+    ),
+    merges: Object.fromEntries(Object.entries(engine.merges).map(([rule, keys]) => [rule, value(keys)])),
+    receipts: within(engine.receipts),
+    discarded: within(engine.discarded),
+  };
+}

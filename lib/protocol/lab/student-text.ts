@@ -1,0 +1,16 @@
+import * as z from "zod/mini";
+
+const entrySchema = z.object({
+  /** For the commands `removeText` and `restoreText`. */
+  id: z.string(),
+  /** Truncated if it is very long. */
+  text: z.string(),
+  /** The names of the cities that typed it. */
+  authors: z.array(z.string()),
+  isRemoved: z.boolean(),
+});
+export type StudentTextEntry = z.infer<typeof entrySchema>;
+
+/** `GET /api/labs/CODE/student-text?q=`: the newest matching entries, and how many match in all. */
+export const studentTextSchema = z.object({ entries: z.array(entrySchema), total: z.int() });
+export type StudentText = z.infer<typeof studentTextSchema>;

@@ -1,0 +1,32 @@
+import type { ClassReport } from "../../lib/protocol/lab/class-report";
+import type { LabPicture } from "../../lib/protocol/lab/picture";
+import { createRedactor } from "../../lib/protocol/lab/redaction";
+
+/** Also passes the ids on, because seats get their data from each other and have to mask it themselves. */
+export function redactPicture(picture: LabPicture, removedText: readonly string[]): LabPicture {
+  if (removedText.length === 0) return picture;
+  const { within } = createRedactor(removedText);
+  const { lesson, pods } = picture;
+  return {
+    ...picture,
+    removedText: [...removedText],
+    lesson: lesson && { ...lesson, acts: within(lesson.acts) },
+    pods: pods.map((pod) => ({ ...pod, conflicts: within(pod.conflicts) })),
+  };
+}
+
+export function redactReport(report: ClassReport, removedText: readonly string[]): ClassReport {
+  const { within, text } = createRedactor(removedText);
+  const written = report.written?.map((act) => ({
+    ...act,
+    functions: act.functions.map((each) => ({ ...each, code: text(each.code) })),
+  }));
+  return { ...report, acts: within(report.acts), written };
+}
+
+/** `lines` is a batch of trace events as JSON lines. */
+export function redactTrace(lines: string, removedText: readonly string[]): string {
+  if (removedText.length === 0) return lines;
+  const { within } = createRedactor(removedText);
+  return lines.replace(/[^\n]+/g, (line) => JSON.stringify(within(JSON.parse(line))));
+}

@@ -1,0 +1,139 @@
+import { isStudents } from "../../lib/history/act/by-city";
+import { finds, goods, places } from "../../lib/lesson/deeds";
+import type { PodId } from "../../lib/protocol/ids";
+import { textId } from "../../lib/protocol/lab/redaction";
+import type { StudentText } from "../../lib/protocol/lab/student-text";
+import { limits } from "../../lib/protocol/limits";
+import type { TraceEvent } from "../../lib/protocol/trace";
+import { cityOf } from "../catalogue";
+import type { LabStore } from "../store/lab-store";
+import type { LabState } from "./state";
+
+/** What students have typed in a lab: lines, keys, values and merge functions. */
+export type StudentTextIndex = {
+  /** Matches text and author, ignoring case. */
+  readonly search: (query: string) => Promise<StudentText>;
+  readonly has: (id: string) => Promise<boolean>;
+};
+
+type Typed = { readonly text: string; readonly author: string };
+
+const maxIndexed = 5_000;
+const maxListed = 200;
+
+/** Reads the stored traces incrementally and only on demand, so it needs no storage of its own. */
+export function createStudentTextIndex(store: LabStore, state: () => LabState): StudentTextIndex {
+  const entries = new Map<string, { readonly text: string; readonly authors: Set<string> }>();
+  const cursors = new Map<PodId, number>();
+  let updating: Promise<void> | null = null;
+
+  function add(typed: readonly Typed[]): void {
+    const builtIn = builtInWords(state());
+    for (const { text, author } of typed) {
+      if (text.trim() === "" || builtIn.has(text)) continue;
+      const id = textId(text);
+      const entry = entries.get(id) ?? { text: text.slice(0, limits.codeChars), authors: new Set<string>() };
+      entry.authors.add(author);
+      entries.set(id, entry);
+    }
+    for (const id of entries.keys()) {
+      if (entries.size <= maxIndexed) break;
+      if (!state().removedText.includes(id)) entries.delete(id);
+    }
+  }
+
+  async function readNew(): Promise<void> {
+    for (const { id } of state().pods) {
+      const nextPage = () => store.readTrace(state().code, id, cursors.get(id) ?? 0);
+      for (let page = await nextPage(); page !== null; page = await nextPage()) {
+        add(typedInTrace(page.lines, state()));
+        cursors.set(id, page.row);
+      }
+    }
+    add(typedInFunctions(state()));
+  }
+
+  function update(): Promise<void> {
+    updating ??= readNew().finally(() => {
+      updating = null;
+    });
+    return updating;
+  }
+
+  return {
+    async search(query) {
+      await update();
+      const { removedText } = state();
+      const matches = [...entries]
+        .map(([id, { text, authors }]) => ({
+          id,
+          text,
+          authors: [...authors],
+          isRemoved: removedText.includes(id),
+        }))
+        .filter(({ text, authors }) =>
+          [text, ...authors].join("\n").toLowerCase().includes(query.toLowerCase()),
+        );
+      return { entries: matches.slice(-maxListed).reverse(), total: matches.length };
+    },
+    async has(id) {
+      await update();
+      return entries.has(id);
+    },
+  };
+}
+
+function typedInTrace(lines: string, { sites, seats }: LabState): readonly Typed[] {
+  const students = sites.filter((site) => !seats.some((seat) => seat.site === site && seat.isBot));
+  return lines.split("\n").flatMap((line) => {
+    if (!line.includes('"kind":"invoke"')) return [];
+    const [json = ""] = line.split("\t");
+    const event = JSON.parse(json) as TraceEvent;
+    if (event.kind !== "invoke") return [];
+    const site = students.find((each) => isStudents(event.id, each));
+    if (site === undefined) return [];
+    return stringsIn([event.key, event.arg]).map((text) => ({ text, author: cityOf(site).city }));
+  });
+}
+
+/** The report prints the functions, and the projector shows whatever the chosen one returns. */
+function typedInFunctions({ class: running, seats }: LabState): readonly Typed[] {
+  if (running === null) return [];
+  const functions = Object.values(running.way.written).flatMap((bySeat) =>
+    Object.entries(bySeat).map(([id, { code }]) => {
+      const seat = seats.find(({ seatId }) => seatId === id);
+      return { text: code, author: seat === undefined ? "A student who left" : cityOf(seat.site).city };
+    }),
+  );
+  const invented = Object.values(running.way.results).flatMap(({ result: { merged } }) => {
+    const written = stringsIn(merged?.crdt);
+    return stringsIn(merged?.own).filter((text) => !written.includes(text));
+  });
+  return [...functions, ...invented.map((text) => ({ text, author: "The class's merge function" }))];
+}
+
+function stringsIn(value: unknown): readonly string[] {
+  if (typeof value === "string") return [value];
+  if (typeof value !== "object" || value === null) return [];
+  return (Array.isArray(value) ? value : Object.entries(value)).flatMap(stringsIn);
+}
+
+const memberNames = ["line", "by", "siblings", "from", "to", "field", "value", "at", "text", "length"];
+
+/** Strings that the tasks themselves put into operations. Masking one would break the task's page. */
+function builtInWords({ sites }: LabState): ReadonlySet<string> {
+  const pages = sites.map((site) => `page-${site}`);
+  const bookings = places.map((place) => `seat-${place}`);
+  return new Set([
+    "votes",
+    "page",
+    "seat",
+    "cart",
+    ...pages,
+    ...bookings,
+    ...sites,
+    ...goods,
+    ...finds,
+    ...memberNames,
+  ]);
+}
