@@ -3,6 +3,7 @@ import { FirstLessons } from "./_join/first-lessons";
 import { JoinForm } from "./_join/join-form";
 import { firstCards, lessonCards } from "./_join/lesson-cards";
 import { PhoneWorld } from "./_join/phone-world";
+import { RunningLabs } from "./_lab/running-labs";
 
 /** The way in: join above the crack, teach below it, and one button for who is alone. */
 export default function FrontPage() {
@@ -27,6 +28,7 @@ export default function FrontPage() {
             <JoinForm />
           </div>
         </section>
+        <RunningLabs className="relative z-10 mx-6 my-4 md:mx-10 md:w-96 lg:absolute lg:top-0 lg:right-0" />
         <PhoneWorld />
         <section
           aria-labelledby="start"

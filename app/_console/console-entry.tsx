@@ -6,9 +6,9 @@ import { createLabClient } from "@/lib/session/server/lab-client";
 import type { LabClient } from "@/lib/session/view-model";
 import { later } from "../_kit/later";
 import { MessagePage } from "../_kit/message-page";
-import { trimLink } from "../_kit/trim-link";
 import { openOnce } from "../_lab/open-once";
-import { RefusedPage } from "../_lab/refused-page";
+import { keyInLink } from "./console-link";
+import { KeyPage } from "./key-page";
 
 const ConsolePage = later(
   async () => (await import("./console-page")).ConsolePage,
@@ -27,22 +27,33 @@ const openConsole = openOnce((code): Opened => {
   return { client, ...found };
 });
 
-const noKey = { code: "UNAUTHORIZED", message: "No key was given with this address." } as const;
-
 /** The teacher's page: finds the key, then opens the lab with it. */
 export function ConsoleEntry({ code }: { readonly code: string }) {
   const [opened, setOpened] = useState<Opened | null>(null);
   useEffect(() => setOpened(openConsole(code)), [code]);
+  useReloadOnNewKey(opened === "no-key" ? undefined : opened?.key);
   if (opened === null) {
     return (
-      <MessagePage title={`Opening the console of lab ${code}`}>
+      <MessagePage title="Opening the console">
         <p role="status">Asking the lab server. This takes a moment.</p>
       </MessagePage>
     );
   }
-  if (opened === "no-key") return <RefusedPage error={noKey} code={code} page="console" />;
+  if (opened === "no-key") return <KeyPage code={code} />;
   const { client, key, isKept } = opened;
   return <ConsolePage client={client} code={code} labKey={key} isKeyKept={isKept} />;
+}
+
+/** Pasting the full link over the same path changes only the fragment, and browsers do not load the page again for that. */
+function useReloadOnNewKey(current: string | undefined): void {
+  useEffect(() => {
+    function onHashChange(): void {
+      const key = keyInLink(location.hash);
+      if (key !== null && key !== current) location.reload();
+    }
+    addEventListener("hashchange", onHashChange);
+    return () => removeEventListener("hashchange", onHashChange);
+  }, [current]);
 }
 
 type ConsoleKey = {
@@ -57,7 +68,7 @@ type ConsoleKey = {
  */
 function consoleKey(code: string): ConsoleKey | null {
   const slot = `key:${code}`;
-  const given = new URLSearchParams(trimLink(location.hash).slice(1)).get("key");
+  const given = keyInLink(location.hash);
   if (given) return { key: given, isKept: tabMemory.keep(slot, given) };
   const kept = tabMemory.find(slot);
   return kept === null ? null : { key: kept, isKept: true };

@@ -7,7 +7,12 @@ import { MessagePage } from "../_kit/message-page";
 import { LessonLanguage } from "../_kit/own-words";
 import { useStore } from "../_kit/use-store";
 import { RefusedPage } from "../_lab/refused-page";
+import { rememberLab } from "../_lab/remembered-labs";
 import { Desk } from "./desk";
+import { KeyPage } from "./key-page";
+
+/** A truncated key is rejected as a malformed request. */
+const keyErrors = ["UNAUTHORIZED", "FORBIDDEN", "BAD_REQUEST"];
 
 /** Draws the console in whichever phase its lab is. */
 export function ConsolePage({
@@ -26,10 +31,15 @@ export function ConsolePage({
   useEffect(() => {
     document.title = `Console, ${title} · Faultline`;
   }, [title]);
+  const { title: labTitle = "", expiresAt } = view.phase === "open" ? view.picture : {};
+  useEffect(() => {
+    if (expiresAt !== undefined) rememberLab({ code, key: labKey, title: labTitle, expiresAt });
+  }, [code, labKey, labTitle, expiresAt]);
   switch (view.phase) {
     case "connecting":
-      return <Connecting code={code} />;
+      return <Connecting />;
     case "refused":
+      if (keyErrors.includes(view.error.code)) return <KeyPage code={code} rejectedKey={labKey} />;
       return <RefusedPage error={view.error} code={code} page="console" />;
     case "over":
       return <LabEnded />;
@@ -71,7 +81,7 @@ export function LabEnded() {
 const patienceMs = 6_000;
 
 /** While the lab server is asked; when it stays silent, what that may be and a way out. */
-function Connecting({ code }: { readonly code: string }) {
+function Connecting() {
   const [isLate, setLate] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setLate(true), patienceMs);
@@ -79,7 +89,7 @@ function Connecting({ code }: { readonly code: string }) {
   }, []);
   if (!isLate) {
     return (
-      <MessagePage title={`Opening the console of lab ${code}`}>
+      <MessagePage title="Opening the console">
         <p role="status">Asking the lab server. This takes a moment.</p>
       </MessagePage>
     );

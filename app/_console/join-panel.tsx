@@ -3,6 +3,7 @@ import { useState } from "react";
 import { joinOrigin, useJoinOrigins } from "../_join/join-origins";
 import { isLoopback, originOf, spokenAddress } from "../_join/join-url";
 import { Address, QrCode } from "../_join/qr-code";
+import { copyText } from "../_kit/clipboard";
 import { SelectField, TextField } from "../_kit/field";
 
 const otherAddress = "other";
@@ -51,9 +52,11 @@ export function JoinPanel({ code, address }: { readonly code: string; readonly a
       <div className="flex items-center gap-4">
         <QrCode text={joinUrl} className="size-29 shrink-0 rounded-xl border border-line" />
         <div className="min-w-0">
-          <p className="font-mono text-section font-strong tracking-[0.05em]">{code}</p>
+          <p translate="no" className="font-mono text-section font-strong tracking-[0.05em]">
+            {code}
+          </p>
           <Address url={joinUrl} className="mt-1 text-note text-muted" />
-          <CopyButton text={joinUrl} />
+          <CopyButton key={joinUrl} text={joinUrl} />
         </div>
       </div>
       {isLoopback(address.origin) && (
@@ -99,17 +102,14 @@ function addressText(origin: string): string {
   return isLoopback(origin) ? `${spokenAddress(origin)} (this computer only)` : spokenAddress(origin);
 }
 
-/** The clipboard exists only on https and localhost; elsewhere the address is there to be read. */
 function CopyButton({ text }: { readonly text: string }) {
-  const [copied, setCopied] = useState<string | null>(null);
-  if (typeof navigator === "undefined" || navigator.clipboard === undefined) return null;
+  const [label, setLabel] = useState("Copy link");
   async function copy(): Promise<void> {
-    await navigator.clipboard.writeText(text).catch(() => undefined);
-    setCopied(text);
+    setLabel((await copyText(text)) ? "Copied" : "Copy the address above by hand");
   }
   return (
     <button type="button" className="mt-1 text-note font-city underline" onClick={() => void copy()}>
-      {copied === text ? "Copied" : "Copy the link"}
+      <span aria-live="polite">{label}</span>
     </button>
   );
 }
