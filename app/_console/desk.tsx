@@ -18,9 +18,11 @@ import { systemName } from "../_workbench/systems";
 import { type RunCommands, useCommands } from "./commands";
 import { type Chosen, groupsOf, Instrument } from "./instrument";
 import { JoinPanel, useJoinAddress } from "./join-panel";
-import { ByItself, NextButton, type Step, useOneAtATime, usePresenterKeys } from "./next";
+import { ByItself, ignoreRepeatedClick, NextButton, usePresenterKeys } from "./next";
 import { RoomFoot } from "./room-foot";
 import { RunOfShow } from "./run-of-show";
+import { StudentTextButton } from "./student-text";
+import { useLessonSteps } from "./use-lesson-steps";
 import { Verdict } from "./verdict";
 
 /** What stands at the left while people join is this wide, in heights of a city's name. */
@@ -56,30 +58,20 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
   const address = useJoinAddress(lab.code);
   const close = useCallback(() => setDetails(null), []);
 
-  const cut: Step | null =
+  const cut =
     line === null || pod === null
       ? null
       : {
           words: "Cut along the line",
+          cancel: () => setLine(null),
           go: () => {
             setLine(null);
             return runHere("The room is split", { do: "partition", groups: groupsOf(line, pod) });
           },
         };
   const { lesson, teacher } = lab;
-  const led: Step | null =
-    lesson === null || lesson.isOver
-      ? null
-      : { words: teacher?.next ?? "", go: () => run("", { do: "next" }) };
-  const { act = null, isOver = false } = lesson ?? {};
-  const where = `${act?.id} ${act?.step} ${isOver} ${pod?.sides.map(({ name }) => name)}`;
-  const next = useOneAtATime(cut ?? led, where);
-  const back =
-    line !== null
-      ? () => setLine(null)
-      : lesson?.act || lesson?.isOver
-        ? () => void run("", { do: "back" })
-        : null;
+  const act = lesson?.act;
+  const { next, back, lead, warning } = useLessonSteps(lab, run, cut);
   usePresenterKeys(details === null ? next : null, details === null ? back : null);
 
   const events = pod === null ? [] : (timeline[pod.id] ?? []);
@@ -109,6 +101,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
       {lesson !== null && (
         <aside
           aria-label="Run of show"
+          onClickCapture={ignoreRepeatedClick}
           className="flex min-h-0 flex-col border-line bg-surface px-6 pt-4.5 pb-6 max-lg:border-b lg:border-r"
         >
           <Brand code={lab.code} onCode={() => setDetails("lab")} />
@@ -119,6 +112,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
             here={lab.cities.filter(({ isHere }) => isHere).length}
             code={lab.code}
             run={run}
+            lead={lead}
             back={back}
           />
           <NextButton step={next}>
@@ -126,6 +120,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
               <ByItself pod={pod} atMs={act.goesOnMs} />
             )}
           </NextButton>
+          {warning}
         </aside>
       )}
       <div className="relative min-h-0 min-w-0 max-lg:flex max-lg:flex-col">
@@ -200,7 +195,14 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
             </div>
           )}
           <div className={label}>
-            <RoomFoot lab={lab} pod={pod} onDetails={() => setDetails("system")} />
+            <RoomFoot lab={lab} pod={pod} onDetails={() => setDetails("system")}>
+              <StudentTextButton
+                code={lab.code}
+                labKey={labKey}
+                removedIds={lab.removedText ?? []}
+                command={client.command}
+              />
+            </RoomFoot>
           </div>
         </div>
       </div>
@@ -229,7 +231,7 @@ function Brand({ code, onCode }: { readonly code: string; readonly onCode: () =>
         className="font-mono text-words font-strong tracking-[0.05em]"
         onClick={onCode}
       >
-        {code}
+        <span translate="no">{code}</span>
       </button>
     </div>
   );

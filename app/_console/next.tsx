@@ -1,5 +1,5 @@
 "use client";
-import { type ReactNode, useEffect, useRef, useState } from "react";
+import { type ReactNode, type UIEvent, useEffect, useRef, useState } from "react";
 import type { PodPicture } from "@/lib/protocol/lab/picture";
 import { useTicking } from "../_kit/use-store";
 
@@ -17,11 +17,11 @@ export function NextButton({
       <button
         type="button"
         disabled={step === null}
-        aria-busy={step?.isUnderWay}
-        className="aria-busy:opacity-70 flex min-h-18 min-w-0 flex-1 items-center justify-between gap-4 rounded-[1.625rem] bg-text px-5 text-left text-[2.125rem] lg:px-6 font-strong tracking-[-0.03em] text-canvas disabled:bg-sunken disabled:text-muted lg:min-h-24"
+        aria-disabled={step?.isGuarded}
+        className="aria-disabled:opacity-70 flex min-h-18 min-w-0 flex-1 items-center justify-between gap-4 rounded-[1.625rem] bg-text px-5 text-left text-[2.125rem] lg:px-6 font-strong tracking-[-0.03em] text-canvas disabled:bg-sunken disabled:text-muted lg:min-h-24"
         onClick={() => void step?.go()}
       >
-        <span className="leading-none">
+        <span className="shrink-0 leading-none">
           Next
           {step !== null && (
             <span
@@ -32,8 +32,8 @@ export function NextButton({
             </span>
           )}
         </span>
-        <span className="text-right text-base leading-tight font-medium tracking-normal text-balance">
-          {step?.words}
+        <span className="min-w-0 text-right text-base leading-tight font-medium tracking-normal text-balance">
+          <span className="line-clamp-3 wrap-anywhere">{step?.words}</span>
           {children}
         </span>
       </button>
@@ -45,37 +45,57 @@ export function NextButton({
 export function ByItself({ pod, atMs }: { readonly pod: PodPicture; readonly atMs: number }) {
   const leftMs = atMs - useTicking(pod.nowMs, true);
   if (leftMs <= 0) return null;
-  return <span className="block font-normal opacity-70">by itself in {Math.ceil(leftMs / 1000)} s</span>;
+  return (
+    <span className="block font-normal opacity-70">{`automatically in ${Math.ceil(leftMs / 1000)} s`}</span>
+  );
 }
 
 /** What Next does now, in words, and how; null while there is nothing to do. */
 export type Step = {
   readonly words: string;
   readonly go: () => Promise<unknown>;
-  /** It was pressed, and the class is not there yet. */
-  readonly isUnderWay?: boolean;
+  /** Presses are ignored for the moment. */
+  readonly isGuarded?: boolean;
 };
 
-const underWay = async () => undefined;
+/** Longer than a double click, and as long as the server ignores a Next after an automatic step. */
+const guardMs = 700;
 
 /**
- * Next answers the hand at once, before the server does: it says what it is doing until `where` the class is has
- * changed, and another press in between is no second step.
+ * Ignores Next while a press is in flight, and briefly after it has finished or the lesson's `position` has changed:
+ * such a press was meant for the previous step.
  */
-export function useOneAtATime(step: Step | null, where: string): Step | null {
-  const [pressed, setPressed] = useState<{ readonly words: string; readonly where: string } | null>(null);
-  if (pressed?.where === where) return { words: `${pressed.words}…`, go: underWay, isUnderWay: true };
+export function useGuardedStep(step: Step | null, position: string): Step | null {
+  const [inFlight, setInFlight] = useState<{ readonly words: string; readonly position: string } | null>(
+    null,
+  );
+  const [presses, setPresses] = useState(0);
+  const moment = `${presses} ${position}`;
+  const [settled, setSettled] = useState(moment);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(moment), guardMs);
+    return () => clearTimeout(timer);
+  }, [moment]);
   if (step === null) return null;
+  const isGuarded = inFlight !== null || settled !== moment;
   return {
-    words: step.words,
+    words: inFlight?.position === position ? `${inFlight.words}…` : step.words,
+    isGuarded,
     async go() {
-      const press = { words: step.words, where };
-      setPressed(press);
+      if (isGuarded) return;
+      setInFlight({ words: step.words, position });
       await step.go();
-      // A press that was refused changed nothing, and can be tried again.
-      setPressed((latest) => (latest === press ? null : latest));
+      setInFlight(null);
+      setPresses((count) => count + 1);
     },
   };
+}
+
+/** For `onClickCapture`: drops the second click of a double click, however slow the system's setting for it is. */
+export function ignoreRepeatedClick(event: UIEvent): void {
+  if (event.detail < 2) return;
+  event.preventDefault();
+  event.stopPropagation();
 }
 
 const typing = "input, select, textarea, [contenteditable]";
@@ -94,12 +114,16 @@ export function usePresenterKeys(next: Step | null, back: (() => void) | null): 
       const target = event.target instanceof Element ? event.target : null;
       // The line through the room is laid with arrow keys of its own.
       if (event.defaultPrevented) return;
-      if (event.repeat || event.altKey || event.ctrlKey || event.metaKey || target?.closest(typing)) return;
+      if (event.altKey || event.ctrlKey || event.metaKey || target?.closest(typing)) return;
+      // Holding Enter would click the focused button again and again.
+      if (event.repeat && event.key === "Enter") event.preventDefault();
+      if (target?.closest("dialog") || document.querySelector("dialog[open]")) return;
       const isOn = event.key === "PageDown" || event.key === "ArrowRight";
       const isBack = event.key === "PageUp" || event.key === "ArrowLeft";
       const isSpace = event.key === " " && target?.closest(operable) === null;
       if (!isOn && !isBack && !isSpace) return;
       event.preventDefault();
+      if (event.repeat) return;
       if (isBack) steps.current.back?.();
       else void steps.current.next?.go();
     }

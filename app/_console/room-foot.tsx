@@ -11,10 +11,13 @@ export function RoomFoot({
   lab,
   pod,
   onDetails,
+  children,
 }: {
   readonly lab: LabPicture;
   readonly pod: PodPicture | null;
   readonly onDetails: () => void;
+  /** Further buttons, shown beside Details. */
+  readonly children: React.ReactNode;
 }) {
   const here =
     lab.cities.length > 0
@@ -45,9 +48,12 @@ export function RoomFoot({
           mark={lost > 0 && <LossMark className="mr-1.5 inline size-5 align-baseline" />}
         />
       )}
-      <button type="button" className="ml-auto min-h-10 font-city" onClick={onDetails}>
-        Details
-      </button>
+      <div className="ml-auto flex gap-x-6">
+        {children}
+        <button type="button" className="min-h-10 font-city" onClick={onDetails}>
+          Details
+        </button>
+      </div>
     </footer>
   );
 }

@@ -2,9 +2,7 @@ import { useState } from "react";
 import { classResultOf } from "@/lib/lesson/class-result";
 import {
   type ActPicture,
-  accidents,
   actSteps,
-  type ClassFunction,
   type LessonPicture,
   type TeacherPicture,
 } from "@/lib/protocol/lab/lesson";
@@ -14,7 +12,14 @@ import { seconds } from "../_kit/format";
 import { OwnWords, quotable, useOwnWords } from "../_kit/own-words";
 import { counted, unreachableWords } from "../_screen/words";
 import type { NameOf } from "../_site/names";
+import { Functions } from "./class-functions";
 import type { RunCommands } from "./commands";
+import type { LeadLesson } from "./rerun-warning";
+
+/** Longer texts get a smaller or wider layout, so that the predictions stay in view. */
+const longTitleChars = 40;
+const longScriptChars = 140;
+const longAnswerChars = 36;
 
 type Jump = (act: ActPicture) => void;
 
@@ -26,6 +31,7 @@ export function RunOfShow({
   code,
   nameOf,
   run,
+  lead,
   back,
 }: {
   readonly lesson: LessonPicture;
@@ -35,36 +41,45 @@ export function RunOfShow({
   readonly code: string;
   readonly nameOf: NameOf;
   readonly run: RunCommands;
+  readonly lead: LeadLesson;
   readonly back: (() => void) | null;
 }) {
   const { acts, act } = lesson;
   const stalled = teacher?.stalled;
   const own = useOwnWords();
-  const onJump: Jump = ({ id }) => void run("", { do: "act", id });
+  const onJump: Jump = ({ id }) => void lead("", { do: "act", id });
   const present = lesson.isOver ? acts.length : (act?.index ?? -1);
+  const title = act === null ? lesson.name : (acts[act.index]?.title ?? "");
   return (
-    <div className="-mx-2 mt-4.5 flex min-h-0 flex-1 flex-col px-2 lg:overflow-y-auto">
+    <div className="-mx-2 mt-4.5 flex min-h-0 flex-1 flex-col px-2 wrap-anywhere lg:overflow-y-auto">
       <div className="max-lg:hidden">
         <ActList acts={acts} from={0} to={present} onJump={onJump} label="Played" />
       </div>
       <section
+        key={present}
+        ref={scrollToCurrent}
         aria-label="Now"
         className={present > 0 ? "-mx-2 px-2 lg:mt-3 lg:border-t-2 lg:border-text lg:pt-4" : ""}
       >
-        <h1 className="text-[1.875rem] leading-[1.1] font-strong tracking-[-0.035em]">
+        <h1
+          className={`${title.length > longTitleChars ? "text-xl" : "text-[1.875rem]"} leading-[1.1] font-strong tracking-[-0.035em]`}
+        >
           {lesson.isOver ? (
             "The lesson is over"
           ) : act !== null ? (
             <>
-              {act.index + 1} <OwnWords>{acts[act.index]?.title}</OwnWords>
+              {act.index + 1} <OwnWords>{title}</OwnWords>
             </>
           ) : (
-            <OwnWords>{lesson.name}</OwnWords>
+            <OwnWords>{title}</OwnWords>
           )}
         </h1>
         {act !== null && act.task.do !== "merge" && <Steps now={act.step} />}
         {teacher !== null && teacher.say !== "" && (
-          <p {...own} className="mt-4.5 text-lead leading-[1.3] font-medium tracking-[-0.02em] text-pretty">
+          <p
+            {...own}
+            className={`mt-4.5 ${teacher.say.length > longScriptChars ? "text-base" : "text-lead"} leading-[1.3] font-medium tracking-[-0.02em] text-pretty`}
+          >
             “{quotable(teacher.say)}”
           </p>
         )}
@@ -78,6 +93,7 @@ export function RunOfShow({
             act={act.id}
             bots={teacher.meantFor - here}
             run={run}
+            lead={lead}
             why={`Meant for ${teacher.meantFor} cities.`}
             label={teacher.meantFor > here ? `Add ${counted(teacher.meantFor - here, "bot")}` : "Take all in"}
           />
@@ -87,6 +103,8 @@ export function RunOfShow({
             act={act.id}
             bots={stalled.botsNeeded}
             run={run}
+            // A stalled run is worth nothing, but a result is.
+            lead={act.step === "explain" ? lead : run}
             why={`Nobody can write: ${unreachableWords(stalled.missing.map(nameOf))}, and too few sites are left.`}
             label={`Restart with those present${stalled.botsNeeded === 0 ? "" : ` and ${counted(stalled.botsNeeded, "bot")}`}`}
           />
@@ -99,7 +117,7 @@ export function RunOfShow({
           />
         )}
         {teacher?.functions !== undefined && act !== null && (
-          <Functions functions={teacher.functions} isLive={act.task.do !== "merge"} run={run} />
+          <Functions functions={teacher.functions} isLive={act.task.do !== "merge"} lead={lead} />
         )}
         {lesson.isOver && lesson.reportToken !== undefined && (
           <a
@@ -111,18 +129,23 @@ export function RunOfShow({
             Open the class's report
           </a>
         )}
-        <ActControls {...{ act, teacher, run, back }} className="max-lg:hidden" />
+        <ActControls act={act} teacher={teacher} lead={lead} back={back} className="max-lg:hidden" />
       </section>
       <div className="mt-auto pt-6 max-lg:hidden">
         <ActList acts={acts} from={present + 1} to={acts.length} onJump={onJump} label="Still to come" />
       </div>
       <details className="mt-4 lg:hidden">
         <summary className="w-fit text-muted">All acts</summary>
-        <ActControls {...{ act, teacher, run, back }} />
+        <ActControls act={act} teacher={teacher} lead={lead} back={back} />
         <ActList acts={acts} from={0} to={acts.length} onJump={onJump} label="All acts" />
       </details>
     </div>
   );
+}
+
+/** In a long lesson the list of finished acts would push the current one out of the sidebar. */
+function scrollToCurrent(section: HTMLElement | null): void {
+  section?.scrollIntoView({ block: "nearest" });
 }
 
 /** Offers to begin an act again that has too few sites, after adding `bots` bots. */
@@ -132,17 +155,19 @@ function RestartAct({
   why,
   label,
   run,
+  lead,
 }: {
   readonly act: string;
   readonly bots: number;
   readonly why: string;
   readonly label: string;
   readonly run: RunCommands;
+  readonly lead: LeadLesson;
 }) {
   const [isRestarting, setRestarting] = useState(false);
   async function restart(): Promise<void> {
     setRestarting(true);
-    if (bots <= 0 || (await run("", { do: "addBots", count: bots }))) await run("", { do: "act", id: act });
+    if (bots <= 0 || (await run("", { do: "addBots", count: bots }))) await lead("", { do: "act", id: act });
     setRestarting(false);
   }
   return (
@@ -181,7 +206,7 @@ function ActList({
             className="-mx-2 flex min-h-8 w-[calc(100%+1rem)] items-center gap-2.5 rounded-lg px-2 text-left hover:bg-sunken"
             onClick={() => onJump(act)}
           >
-            <span className="w-4 font-medium text-muted">{from + i + 1}</span>
+            <span className="min-w-4 shrink-0 font-medium text-muted">{from + i + 1}</span>
             <span className="min-w-0 truncate">
               <OwnWords>{act.title}</OwnWords>
             </span>
@@ -197,19 +222,19 @@ function ActList({
 function ActControls({
   act,
   teacher,
-  run,
+  lead,
   back,
   className = "",
 }: {
   readonly act: LessonPicture["act"];
   readonly teacher: TeacherPicture | null;
-  readonly run: RunCommands;
+  readonly lead: LeadLesson;
   readonly back: (() => void) | null;
   readonly className?: string;
 }) {
   return (
     <div
-      className={`mt-4 flex gap-x-4 text-note text-muted [&>button]:min-h-8 [&>button:hover]:text-text ${className}`}
+      className={`mt-4 flex flex-wrap gap-x-4 text-note text-muted [&>button]:min-h-8 [&>button:hover]:text-text ${className}`}
     >
       {back !== null && (
         <button type="button" title="One step back" onClick={back}>
@@ -218,10 +243,10 @@ function ActControls({
       )}
       {act !== null && teacher !== null && (
         <>
-          <button type="button" onClick={() => void run("", { do: "act", id: act.id })}>
+          <button type="button" onClick={() => void lead("", { do: "act", id: act.id })}>
             Again
           </button>
-          <button type="button" onClick={() => void run("", { do: "skip" })}>
+          <button type="button" onClick={() => void lead("", { do: "skip" })}>
             Skip the rest
           </button>
           <button
@@ -230,8 +255,8 @@ function ActControls({
             className="aria-pressed:font-strong aria-pressed:text-text"
             onClick={() =>
               void (teacher.isStopped
-                ? run("The clock goes on", { do: "go" })
-                : run("The clock stands still", { do: "stop" }))
+                ? lead("The clock goes on", { do: "go" })
+                : lead("The clock stands still", { do: "stop" }))
             }
           >
             Stop the clock
@@ -270,20 +295,22 @@ function Expectations({
   readonly className: string;
 }) {
   const most = Math.max(1, ...counts);
+  const isLong = answers.some(({ length }) => length > longAnswerChars);
+  const layout = isLong ? "grid-cols-[minmax(0,1fr)_4rem] py-1 text-note" : "grid-cols-[9rem_1fr] py-0.5";
   return (
     <div className={`mt-5.5 ${className}`}>
       <p className="text-muted">They expect, for your eyes only</p>
       <dl>
         {answers.map((answer, i) => (
-          <div key={answer} className="grid min-h-7 grid-cols-[9rem_1fr] items-center gap-x-2 py-0.5">
+          <div key={answer} className={`grid min-h-7 items-center gap-x-2 ${layout}`}>
             <dt className="leading-tight">
               <OwnWords>{answer}</OwnWords>
             </dt>
-            <dd className="flex items-center gap-2 font-semibold">
+            <dd className="flex items-center gap-2 font-semibold whitespace-nowrap">
               <span
                 aria-hidden="true"
                 className="h-3.5 rounded bg-outline"
-                style={{ width: `${((counts[i] ?? 0) / most) * 6.5}rem` }}
+                style={{ width: `${((counts[i] ?? 0) / most) * (isLong ? 2 : 6.5)}rem` }}
               />
               {counts[i] ?? 0}
             </dd>
@@ -291,59 +318,6 @@ function Expectations({
         ))}
       </dl>
     </div>
-  );
-}
-
-/** So many are told apart at a glance; further down each has one city. */
-const shownMost = 5;
-
-/** What the class has written, and which of it runs in every city: nothing does before the teacher has seen it here. */
-function Functions({
-  functions,
-  isLive,
-  run,
-}: {
-  readonly functions: readonly ClassFunction[];
-  /** One of them runs now: another choice begins the act anew. */
-  readonly isLive: boolean;
-  readonly run: RunCommands;
-}) {
-  const chosen = functions.find(({ isChosen }) => isChosen);
-  if (functions.length === 0)
-    return (
-      <p className="mt-5.5 text-muted">
-        {isLive ? "Nobody has written one: the one that is right runs." : "Nobody has tried a function yet."}
-      </p>
-    );
-  return (
-    <fieldset className="mt-5.5">
-      <legend className="text-muted">
-        {isLive ? "This one runs" : "They have written. This one runs next"}
-      </legend>
-      {functions.slice(0, shownMost).map((each, i) => (
-        <label key={each.code} className="flex min-h-8 items-center gap-2.5 py-0.5">
-          <input
-            type="radio"
-            name="class-function"
-            className="size-4 shrink-0 accent-(--text)"
-            checked={each.isChosen}
-            onChange={() => void run("Another function runs", { do: "choose", code: each.code })}
-          />
-          <span className="font-semibold">
-            {each.cities === 1 ? "1 city" : `${each.cities} cities`}
-            {i === 0 && functions.length > 1 && ", the most common"}
-          </span>
-          <span className="ml-auto text-note text-muted">
-            {each.wrong === 0 ? "holds" : `${each.wrong} of ${accidents} wrong`}
-          </span>
-        </label>
-      ))}
-      {chosen !== undefined && (
-        <pre className="mt-2 max-h-44 overflow-auto rounded-lg bg-sunken p-3 font-mono text-caption whitespace-pre-wrap">
-          {chosen.code}
-        </pre>
-      )}
-    </fieldset>
   );
 }
 

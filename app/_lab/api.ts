@@ -3,6 +3,7 @@ import { err, ok, type Result } from "@/lib/kernel/result";
 import type { Lesson } from "@/lib/lesson/schema";
 import { type ClassReport, classReportSchema } from "@/lib/protocol/lab/class-report";
 import { type Recordings, recordingsSchema } from "@/lib/protocol/lab/recordings";
+import { type StudentText, studentTextSchema } from "@/lib/protocol/lab/student-text";
 import { type ApiError, apiErrorCodes } from "@/lib/protocol/lab/wire";
 
 const createdSchema = z.object({
@@ -41,6 +42,16 @@ export function findLab(code: string): Promise<Result<z.infer<typeof publicSchem
 export function readReport(code: string, token: string): Promise<Result<ClassReport, ApiError>> {
   const headers = { authorization: `Bearer ${token}` };
   return call(`/api/labs/${encodeURIComponent(code)}/lesson-report`, { headers }, classReportSchema);
+}
+
+/** What students have typed, filtered by text or city. */
+export function readStudentText(
+  code: string,
+  key: string,
+  query: string,
+): Promise<Result<StudentText, ApiError>> {
+  const path = `/api/labs/${encodeURIComponent(code)}/student-text?${new URLSearchParams({ q: query })}`;
+  return call(path, { headers: { authorization: `Bearer ${key}` } }, studentTextSchema);
 }
 
 /** Erases a lab with everything it holds. There is no way back. */

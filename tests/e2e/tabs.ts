@@ -155,8 +155,17 @@ export async function putUntilOk(tab: Tab, key: string, value: unknown): Promise
   return last;
 }
 
-/** Next, by a key. A press that comes with the beginning of a step was meant for the step before, and is not heard. */
+export const nextButton = (teacher: Page) => teacher.getByRole("button", { name: /^Next/ });
+
+/** Presses Next by a key, once the guard against double presses has ended. */
 export async function pressNext(teacher: Page, key = "Space"): Promise<void> {
-  await teacher.waitForTimeout(800);
+  await expect(nextButton(teacher)).toBeEnabled();
   await teacher.keyboard.press(key);
+}
+
+/** Goes from an act's result to its takeaway. */
+export async function showTakeaway(teacher: Page, key = "Space"): Promise<void> {
+  await expect(nextButton(teacher)).toContainText("Show the takeaway");
+  await pressNext(teacher, key);
+  await expect(nextButton(teacher)).not.toContainText("Show the takeaway");
 }

@@ -1,0 +1,41 @@
+import type { Command } from "@/lib/protocol/lab/command";
+import type { LessonPicture } from "@/lib/protocol/lab/lesson";
+
+/** An act that a command would start again, at the cost of its result or of the run in progress. */
+export type Rerun = {
+  readonly id: string;
+  readonly number: number;
+  readonly isCurrent: boolean;
+  readonly hasResult: boolean;
+};
+
+/** Null if the command loses nothing. */
+export function rerunBy(command: Command, lesson: LessonPicture): Rerun | null {
+  const index = actStartedBy(command, lesson) ?? -1;
+  const target = lesson.acts[index];
+  // A merge exercise measures nothing, and the students' functions survive a restart.
+  if (target === undefined || target.does === "merge") return null;
+  const step = lesson.act?.index === index ? lesson.act.step : null;
+  const hasResult = target.result !== null || step === "explain";
+  if (!hasResult && (step === null || step === "predict")) return null;
+  return { id: target.id, number: index + 1, isCurrent: step !== null, hasResult };
+}
+
+function actStartedBy(command: Command, { act, acts }: LessonPicture): number | null {
+  const current = act?.index ?? -1;
+  switch (command.do) {
+    case "next":
+      return act === null || act.step === "explain" ? current + 1 : null;
+    case "skip":
+      return current + 1;
+    case "back":
+      // From a prediction, Back shows the previous act's result and leaves it intact.
+      return act?.step === "predict" ? null : current;
+    case "choose":
+      return current;
+    case "act":
+      return acts.findIndex(({ id }) => id === command.id);
+    default:
+      return null;
+  }
+}
