@@ -21,6 +21,8 @@ const others: Readonly<Record<Exclude<CommandVerb["do"], FaultName>, string>> = 
   lock: "Stops new students from joining.",
   unlock: "Lets new students join again.",
   kick: "Removes the student from this city and frees the seat.",
+  removeText: "Masks text that a student typed. `GET /api/labs/CODE/student-text` lists the ids.",
+  restoreText: "Shows removed text again.",
   repair: "Clears every link, clock and disk fault, resumes paused sites and restarts crashed ones.",
   addBots: "Adds cities that are run by bots on the server.",
   next: "Advances the lesson to its next step.",
