@@ -5,11 +5,7 @@ import type { PodPicture } from "@/lib/protocol/lab/picture";
 import { cx } from "../_kit/cx";
 import { ClockPicture } from "../_seat/lost/clock-picture";
 import type { NameOf } from "../_site/names";
-<<<<<<< Updated upstream
 import { VersionVectors } from "./version-vectors";
-import { countWord } from "./words";
-=======
->>>>>>> Stashed changes
 
 /** Why an act came out as it did, as one picture; null where its figures say it all. */
 export function explanationOf(
