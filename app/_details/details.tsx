@@ -21,11 +21,11 @@ import { SiteList } from "./site-list";
 
 /** Everything behind Details, in the order of its menu. */
 const sections = [
-  { id: "system", title: "How it works" },
+  { id: "system", title: "Cluster" },
   { id: "cities", title: "Cities" },
   { id: "network", title: "Network" },
-  { id: "customers", title: "Customers" },
-  { id: "story", title: "What happened" },
+  { id: "customers", title: "Traffic" },
+  { id: "story", title: "Timeline" },
   { id: "lab", title: "This lab" },
 ] as const;
 export type Section = (typeof sections)[number]["id"];
@@ -80,7 +80,7 @@ export function Details(props: DetailsProps) {
 function Page({ menu, ...props }: DetailsProps & { readonly menu: ReactNode }) {
   const { lab, labKey, pod, events, address, nameOf, run, runHere, section, chosen } = props;
   const nobody = (
-    <p className="text-words text-muted">There is no cluster yet: it forms when an act begins.</p>
+    <p className="text-words text-muted">There is no cluster yet. Start an act to create one.</p>
   );
   switch (section) {
     case "system":
@@ -102,12 +102,12 @@ function Page({ menu, ...props }: DetailsProps & { readonly menu: ReactNode }) {
             nobody
           ) : (
             <div className="grid max-w-6xl gap-x-16 gap-y-10 lg:grid-cols-2">
-              <section aria-label="Groups">
-                <h2 className="mb-3 text-xl font-strong">Cut into groups</h2>
+              <section aria-label="Network partition">
+                <h2 className="mb-3 text-xl font-strong">Network partition</h2>
                 <PartitionForm pod={pod} run={runHere} nameOf={nameOf} />
               </section>
-              <section aria-label="One link">
-                <h2 className="mb-3 text-xl font-strong">One link</h2>
+              <section aria-label="Link faults">
+                <h2 className="mb-3 text-xl font-strong">Link faults</h2>
                 <LinkForm pod={pod} run={runHere} nameOf={nameOf} />
               </section>
               <ul className="list-disc space-y-1 pl-5 lg:col-span-2">
@@ -121,13 +121,13 @@ function Page({ menu, ...props }: DetailsProps & { readonly menu: ReactNode }) {
       );
     case "customers":
       return (
-        <DetailsPage title="Customers" menu={menu}>
+        <DetailsPage title="Traffic" menu={menu}>
           {pod === null ? nobody : <TrafficCard pod={pod} run={runHere} />}
         </DetailsPage>
       );
     case "story":
       return (
-        <DetailsPage title="What happened" menu={menu}>
+        <DetailsPage title="Timeline" menu={menu}>
           {pod === null ? (
             nobody
           ) : (
@@ -175,7 +175,7 @@ function SystemPage({
         pod === null
           ? null
           : (wanted, name) =>
-              runHere(`It works like ${name} now`, { do: "configure", cluster: patchTo(wanted, cluster) })
+              runHere(`Cluster switched to ${name}`, { do: "configure", cluster: patchTo(wanted, cluster) })
       }
     >
       {children}

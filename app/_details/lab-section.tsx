@@ -27,12 +27,14 @@ export function LabSection({
       <div className="space-y-8">
         <JoinPanel code={lab.code} address={address} />
         <Row
-          title={lab.locked ? "Nobody new gets in." : "Whoever has the code gets in."}
+          title={lab.locked ? "The lab is locked: nobody else can join." : "Anyone with the code can join."}
           action={
             lab.locked ? (
-              <Button onClick={() => void run("The lab is open", { do: "unlock" })}>Open the lab</Button>
+              <Button onClick={() => void run("The lab is unlocked", { do: "unlock" })}>
+                Unlock the lab
+              </Button>
             ) : (
-              <Button onClick={() => void run("The lab is closed", { do: "lock" })}>Close the lab</Button>
+              <Button onClick={() => void run("The lab is locked", { do: "lock" })}>Lock the lab</Button>
             )
           }
         />
@@ -50,16 +52,16 @@ export function LabSection({
           />
         ))}
         <Row
-          title="Begin anew: data and faults go, the class stays."
+          title="Clear all data and faults. Students stay connected."
           action={
             <ConfirmButton
-              text="Empty every city"
-              question="Empty every city?"
-              explain="Data and faults go, the class stays in its seats."
-              confirm="Empty them"
+              text="Reset the lab"
+              question="Reset the lab?"
+              explain="This clears all data and faults. Students keep their cities."
+              confirm="Reset"
               onConfirm={() =>
                 void run(
-                  "Every city is empty",
+                  "The lab has been reset",
                   ...lab.pods.map(({ id }) => ({ do: "reset", pod: id }) as const),
                 )
               }
@@ -70,13 +72,13 @@ export function LabSection({
           title={`The server keeps this lab until ${new Date(lab.expiresAt).toLocaleString([], { dateStyle: "medium", timeStyle: "short" })}.`}
           action={
             <ConfirmButton
-              text="Erase it now"
-              question={`Erase lab ${lab.code}?`}
-              explain="Every seat ends, and the server forgets everything about it. There is no way back."
-              confirm="Erase it"
+              text="Delete the lab"
+              question="Delete this lab?"
+              explain="This disconnects all students and deletes the lab’s data from the server. It cannot be undone."
+              confirm="Delete permanently"
               onConfirm={() =>
                 void eraseLab(lab.code, labKey).then((erased) =>
-                  setProblem(erased.ok ? null : `It was not erased. ${erased.error.message}`),
+                  setProblem(erased.ok ? null : `The lab was not deleted. ${erased.error.message}`),
                 )
               }
             />
@@ -97,7 +99,7 @@ function Row({ title, action }: { readonly title: string; readonly action: React
   );
 }
 
-/** What the class is told is going on, on every page. */
+/** Sets the `phase` field of the lab's public state. No page displays it. */
 function PhaseForm({ phase, run }: { readonly phase: string; readonly run: RunCommands }) {
   const [typed, setTyped] = useState(phase);
   return (
@@ -105,18 +107,18 @@ function PhaseForm({ phase, run }: { readonly phase: string; readonly run: RunCo
       className="flex items-end gap-2"
       onSubmit={(event) => {
         event.preventDefault();
-        void run(`The class is told: ${typed}`, { do: "phase", name: typed });
+        void run(`Phase set: ${typed}`, { do: "phase", name: typed });
       }}
     >
       <TextField
-        label="What happens now, for everybody to read"
+        label="Phase name, for scripts that read the lab’s state"
         className="flex-1"
         required
         maxLength={64}
         value={typed}
         onChange={(event) => setTyped(event.target.value)}
       />
-      <Button type="submit">Tell them</Button>
+      <Button type="submit">Set phase</Button>
     </form>
   );
 }
@@ -143,7 +145,7 @@ function Files({
   }
   return (
     <Row
-      title={isOnly ? "Everything that happened, as files." : `What happened in ${pod.id}, as files.`}
+      title={isOnly ? "Download this lab’s results." : `Download the results of ${pod.id}.`}
       action={
         <>
           <Button onClick={() => void save("report")}>Report</Button>

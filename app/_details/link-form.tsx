@@ -13,9 +13,9 @@ const directions = [
   { value: "one", text: "one way" },
 ] as const;
 const conditions = [
-  { name: "delayMs", label: "Delay, ms", most: 60_000 },
-  { name: "jitterMs", label: "Jitter, ms", most: 60_000 },
-  { name: "lossPct", label: "Loss, %", most: 100 },
+  { name: "delayMs", label: "Delay (ms)", most: 60_000 },
+  { name: "jitterMs", label: "Jitter (ms)", most: 60_000 },
+  { name: "lossPct", label: "Loss (%)", most: 100 },
 ] as const;
 
 /** Everything that can be done to one link. */
@@ -47,23 +47,25 @@ export function LinkForm({ pod, run, nameOf }: PodFormProps) {
       </div>
       <Choice label="Direction" options={directions} value={direction} onChange={setDirection} />
       <div className="flex flex-wrap gap-2">
-        <Button onClick={() => void run(`Cut: ${pair}`, { do: "cut", from, to, oneWay })}>
+        <Button onClick={() => void run(`Link cut: ${pair}`, { do: "cut", from, to, oneWay })}>
           Cut the link
         </Button>
-        <Button onClick={() => void run(`Mended: ${pair}`, { do: "mend", from, to, oneWay })}>
-          Mend the link
+        <Button onClick={() => void run(`Link restored: ${pair}`, { do: "mend", from, to, oneWay })}>
+          Restore the link
         </Button>
         <Button onClick={() => void run(`Cable pulled: ${pair}`, { do: "pull", from, to })}>
           Pull the cable
         </Button>
-        <Button onClick={() => void run(`Plugged in: ${pair}`, { do: "plug", from, to })}>Plug it in</Button>
+        <Button onClick={() => void run(`Cable plugged in: ${pair}`, { do: "plug", from, to })}>
+          Plug it back in
+        </Button>
       </div>
       <ConditionForm
         onSet={(words, values) => void run(`${words}: ${pair}`, { do: "link", from, to, oneWay, ...values })}
       />
       <p className="text-caption text-muted">
-        A cut is silence, as in a real network. Pulling the cable closes the connection, so that both ends
-        notice at once.
+        A cut link drops messages silently, as in a real network partition. Pulling the cable closes the
+        connection, so both ends notice at once.
       </p>
     </div>
   );
@@ -92,7 +94,7 @@ function ConditionForm({ onSet }: { readonly onSet: (words: string, values: Amou
       <div className="flex flex-wrap gap-2">
         <Button
           onClick={() =>
-            onSet("Set the link", {
+            onSet("Link conditions set", {
               delayMs: Number(amounts.delayMs),
               jitterMs: Number(amounts.jitterMs),
               lossPct: Number(amounts.lossPct),
@@ -101,8 +103,8 @@ function ConditionForm({ onSet }: { readonly onSet: (words: string, values: Amou
         >
           Set delay, jitter and loss
         </Button>
-        <Button onClick={() => onSet("Clear the link", { delayMs: 0, jitterMs: 0, lossPct: 0 })}>
-          Clear them
+        <Button onClick={() => onSet("Link conditions cleared", { delayMs: 0, jitterMs: 0, lossPct: 0 })}>
+          Clear
         </Button>
       </div>
     </>
@@ -136,7 +138,7 @@ export function PartitionForm({ pod, run, nameOf }: PodFormProps) {
 
   function partition(): void {
     const words = groups.map((group) => listWords(group.map(nameOf))).join(" | ");
-    void run(`Cut apart: ${words}`, { do: "partition", groups });
+    void run(`Network partitioned: ${words}`, { do: "partition", groups });
   }
   return (
     <div>
@@ -152,16 +154,16 @@ export function PartitionForm({ pod, run, nameOf }: PodFormProps) {
         ))}
       </div>
       <details className="mt-3">
-        <summary className="text-note text-muted">Coordinator and the world's clients</summary>
+        <summary className="text-note text-muted">Coordinator and external clients</summary>
         <div className="mt-2 flex flex-wrap gap-x-4 gap-y-2.5">
           <Choice
-            label="The coordinator"
+            label="Coordinator"
             options={outsiderSides}
             value={outside.coordinator}
             onChange={(coordinator) => setOutside({ ...outside, coordinator })}
           />
           <Choice
-            label="The world's clients"
+            label="External clients"
             options={outsiderSides}
             value={outside.edge}
             onChange={(edge) => setOutside({ ...outside, edge })}
@@ -170,9 +172,9 @@ export function PartitionForm({ pod, run, nameOf }: PodFormProps) {
       </details>
       <div className="mt-4 flex flex-wrap gap-2">
         <Button tone="main" onClick={partition} disabled={groups.length < 2}>
-          Cut them apart
+          Apply partition
         </Button>
-        <Button onClick={() => setChosen({})}>Set to halves</Button>
+        <Button onClick={() => setChosen({})}>Reset to halves</Button>
       </div>
     </div>
   );

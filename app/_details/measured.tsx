@@ -12,10 +12,10 @@ import { LossMark } from "../_site/site-mark";
 export function FiguresCard({ pod }: { readonly pod: PodPicture }) {
   const outage = outageOf(pod);
   return (
-    <Card title="Measured">
+    <Card title="Measurements">
       <p className="mb-3 flex flex-wrap items-baseline gap-x-3">
         <span className="text-3xl font-semibold tracking-[-0.02em]">
-          {outage === null ? "No outage" : `${outage.open ? "> " : ""}${seconds(outage.ms)}`}
+          {outage === null ? "No downtime" : `${outage.open ? "> " : ""}${seconds(outage.ms)}`}
         </span>
         <span className="text-note text-muted">{outageText(outage)}</span>
       </p>
@@ -28,11 +28,11 @@ export function FiguresCard({ pod }: { readonly pod: PodPicture }) {
         ))}
       </dl>
       <p className="mt-2 text-caption text-muted">
-        Since this pod began or was reset, whichever systems it has been.
+        Totals since this cluster started or was reset, across all its configurations.
       </p>
       {pod.conflicts.length > 0 && (
-        <section aria-label="Writers that had not seen each other" className="mt-3 border-t border-line pt-3">
-          <h3 className="text-caption font-medium">Writers that had not seen each other</h3>
+        <section aria-label="Write conflicts" className="mt-3 border-t border-line pt-3">
+          <h3 className="text-caption font-medium">Write conflicts</h3>
           <ul className="mt-1 space-y-1 text-caption">
             {pod.conflicts.map(({ atMs, text, lost }) => (
               <li key={`${atMs} ${text}`} className="flex gap-2">
@@ -52,10 +52,10 @@ export function FiguresCard({ pod }: { readonly pod: PodPicture }) {
 
 function outageText(outage: OutageView | null): string {
   if (outage === null) return "so far";
-  const failed = `${outage.failed} writes did not succeed`;
+  const failed = `${outage.failed} unsuccessful ${outage.failed === 1 ? "write" : "writes"}`;
   return outage.open
-    ? `since the last write that succeeded; ${failed}`
-    : `last outage, success to success; ${failed}`;
+    ? `since the last acknowledged write; ${failed}`
+    : `between acknowledged writes in the last outage; ${failed}`;
 }
 
 /** Customers of the world: the traffic against which outages are measured. */
@@ -67,10 +67,10 @@ export function TrafficCard({ pod, run }: { readonly pod: PodPicture; readonly r
   const rate = typed ?? String(on ? pod.trafficPerSec : 5);
   return (
     <Card
-      title="The world's clients"
+      title="Background traffic"
       aside={
         <p className="text-caption text-muted">
-          {on ? `${pod.trafficPerSec} operations a second` : "no traffic"}
+          {on ? `${pod.trafficPerSec} operations per second` : "no traffic"}
         </p>
       }
     >
@@ -79,7 +79,7 @@ export function TrafficCard({ pod, run }: { readonly pod: PodPicture; readonly r
         onSubmit={(event) => {
           event.preventDefault();
           const put = Number(writes);
-          void run(`Customers do ${rate} things a second`, {
+          void run(`Background traffic: ${rate} operations per second`, {
             do: "traffic",
             ratePerSec: Number(rate),
             mix: { put, get: 100 - put },
@@ -87,18 +87,18 @@ export function TrafficCard({ pod, run }: { readonly pod: PodPicture; readonly r
         }}
       >
         <TextField
-          label="Operations a second"
+          label="Operations per second"
           type="number"
           min={0}
           max={200}
           step="any"
           required
-          className="w-36"
+          className="w-40"
           value={rate}
           onChange={(event) => setTyped(event.target.value)}
         />
         <TextField
-          label="Writes, %"
+          label="Writes (%)"
           type="number"
           min={0}
           max={100}
@@ -107,16 +107,16 @@ export function TrafficCard({ pod, run }: { readonly pod: PodPicture; readonly r
           value={writes}
           onChange={(event) => setWrites(event.target.value)}
         />
-        <Button type="submit">{on ? "Change" : "Start traffic"}</Button>
+        <Button type="submit">{on ? "Update traffic" : "Start traffic"}</Button>
         {on && (
-          <Button onClick={() => void run("The customers are quiet", { do: "traffic", ratePerSec: 0 })}>
+          <Button onClick={() => void run("Background traffic stopped", { do: "traffic", ratePerSec: 0 })}>
             Stop traffic
           </Button>
         )}
       </form>
       <p className="mt-2 text-caption text-muted">
-        Without traffic nobody notices an outage: the stopwatch measures from the last write that succeeded to
-        the next one that does.
+        Downtime is measured from one acknowledged write to the next, so an outage goes unnoticed without
+        traffic.
       </p>
     </Card>
   );
@@ -128,14 +128,14 @@ type Figure = { readonly name: string; readonly value: string; readonly wrong: b
 function figuresOf(figures: PodFigures): readonly Figure[] {
   const { availabilityPct } = figures;
   return [
-    { name: "writes ok", value: String(figures.writesOk), wrong: false },
+    { name: "acknowledged", value: String(figures.writesOk), wrong: false },
     { name: "failed", value: String(figures.writesFailed), wrong: false },
     { name: "unknown", value: String(figures.writesUnknown), wrong: false },
     { name: "lost", value: String(figures.lostWrites), wrong: figures.lostWrites > 0 },
     { name: "silent conflicts", value: String(figures.silentConflicts), wrong: figures.silentConflicts > 0 },
     { name: "failovers", value: String(figures.failovers), wrong: false },
     {
-      name: "available",
+      name: "availability",
       value: availabilityPct === null ? "–" : `${roundDown(availabilityPct)} %`,
       wrong: false,
     },

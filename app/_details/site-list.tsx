@@ -41,7 +41,7 @@ export function SiteList({
 function SiteFacts({ pod, site }: { readonly pod: PodPicture; readonly site: SitePicture }) {
   if (site.status === "empty") return null;
   const facts = [
-    `log ends at ${site.position.epoch}:${site.position.lsn}`,
+    `log position ${site.position.epoch}:${site.position.lsn}`,
     site.via !== null && viaWords[site.via],
     site.hidden && "tab in the background",
     ...siteNotes(pod, site),
@@ -91,27 +91,23 @@ function rareDeeds(
   const isCut = isSevered(pod.faults, site, "coordinator");
   const isReplica = role !== "primary" && pod.view.cluster.mode === "active-passive";
   return [
-    [
-      "Crash, and lose the disk",
-      `${city} has crashed and lost its disk`,
-      { do: "crash", site, disk: "lost" },
-    ],
+    ["Crash and lose the disk", `${city} has crashed and lost its disk`, { do: "crash", site, disk: "lost" }],
     isCut
       ? [
-          "Give it its coordinator back",
-          `${city} hears the coordinator again`,
+          "Reconnect to the coordinator",
+          `${city} is reconnected to the coordinator`,
           { do: "mend", from: site, to: "coordinator" },
         ]
       : [
-          "Cut it from the coordinator",
-          `${city} hears no coordinator`,
+          "Disconnect from the coordinator",
+          `${city} is disconnected from the coordinator`,
           { do: "cut", from: site, to: "coordinator" },
         ],
     ...(isReplica
       ? ([
-          ["Let it lead", `${city} is to lead`, { do: "promote", site }],
-          ["Let it lead again", `${city} is to lead again`, { do: "failback", site }],
-          ["Let it back in", `${city} comes back as a copy`, { do: "rejoin", site }],
+          ["Promote", `Promoting ${city}`, { do: "promote", site }],
+          ["Fail back", `Failing back to ${city}`, { do: "failback", site }],
+          ["Rejoin as a replica", `${city} is rejoining as a replica`, { do: "rejoin", site }],
         ] as const)
       : []),
   ];
@@ -127,12 +123,12 @@ function RareActions({ pod, site, run }: ActionProps) {
       ))}
       <ConfirmButton
         size="small"
-        text="Free the seat"
-        label={`Free the seat of ${site.city}`}
-        question={`Take the seat of ${site.city} back?`}
-        explain="Its tab is told so, its data are wiped, and the city is free for somebody else."
-        confirm="Free it"
-        onConfirm={() => void run(`The seat of ${site.city} is free`, { do: "kick", site: site.id })}
+        text="Remove student"
+        label={`Remove student from ${site.city}`}
+        question={`Remove the student from ${site.city}?`}
+        explain="The student is notified, the city’s data is deleted, and someone else can take the city."
+        confirm="Remove"
+        onConfirm={() => void run(`The student was removed from ${site.city}`, { do: "kick", site: site.id })}
       />
     </div>
   );
@@ -147,12 +143,12 @@ function ConditionForms({ pod, site, run }: ConditionProps) {
   return (
     <>
       <NumberForm
-        label="Clock ahead by, s"
+        label="Clock skew (s)"
         submit="Set clock"
         range={[-86_400, 86_400]}
         present={(condition?.skewMs ?? 0) / 1000}
         onSubmit={(seconds) =>
-          run(`${city}'s clock is ${seconds} s ahead`, {
+          run(`${city}'s clock skew is ${signedSeconds(Math.round(seconds * 1000))}`, {
             do: "clock",
             site: id,
             skewMs: Math.round(seconds * 1000),
@@ -160,21 +156,21 @@ function ConditionForms({ pod, site, run }: ConditionProps) {
         }
       />
       <NumberForm
-        label="Disk takes, ms a write"
-        submit="Slow the disk"
+        label="Disk latency (ms)"
+        submit="Set latency"
         range={[0, 60_000]}
         present={condition?.diskDelayMs ?? 0}
         onSubmit={(delayMs) =>
-          run(`${city}'s disk takes ${delayMs} ms a write`, { do: "disk", site: id, delayMs })
+          run(`${city}'s disk takes ${delayMs} ms per write`, { do: "disk", site: id, delayMs })
         }
       />
       <NumberForm
-        label="Applies a second (0: all)"
-        submit="Slow its applying"
+        label="Writes applied per second (0 for no limit)"
+        submit="Set limit"
         range={[0, 100_000]}
         present={condition?.applyPerSec ?? 0}
         onSubmit={(perSec) => {
-          const words = perSec === 0 ? "at its own pace" : `at most ${perSec} a second`;
+          const words = perSec === 0 ? "writes at full speed" : `at most ${perSec} writes per second`;
           return run(`${city} applies ${words}`, {
             do: "apply",
             site: id,
@@ -264,15 +260,15 @@ function siteNotes(pod: PodPicture, site: SitePicture): string[] {
     );
   const notes = [
     condition?.paused === true && "paused",
-    cutFrom("coordinator") && "no coordinator",
-    cutFrom("edge") && "no clients",
+    cutFrom("coordinator") && "cut off from the coordinator",
+    cutFrom("edge") && "cut off from clients",
     condition !== undefined && condition.skewMs !== 0 && `clock ${signedSeconds(condition.skewMs)}`,
     condition !== undefined && condition.driftPpm !== 0 && "clock drifts",
-    condition !== undefined && condition.diskDelayMs > 0 && `disk takes ${condition.diskDelayMs} ms`,
+    condition !== undefined && condition.diskDelayMs > 0 && `disk latency ${condition.diskDelayMs} ms`,
     condition !== undefined &&
       condition.applyPerSec !== null &&
-      `applies ${condition.applyPerSec} a second at most`,
-    site.lagOps !== null && site.lagOps >= lagShown && `${site.lagOps} behind`,
+      `applies at most ${condition.applyPerSec} writes per second`,
+    site.lagOps !== null && site.lagOps >= lagShown && `${site.lagOps} writes behind`,
   ];
   return notes.filter((note) => typeof note === "string");
 }

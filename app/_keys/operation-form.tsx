@@ -11,13 +11,13 @@ type Draft = Readonly<Record<FieldName, string>>;
 
 const fieldLooks: Record<FieldName, { label: string; numeric: boolean; start: string }> = {
   value: { label: "Value", numeric: false, start: "" },
-  from: { label: "Only if it is", numeric: false, start: "" },
-  to: { label: "Then make it", numeric: false, start: "" },
-  by: { label: "By", numeric: true, start: "1" },
+  from: { label: "Expected value", numeric: false, start: "" },
+  to: { label: "New value", numeric: false, start: "" },
+  by: { label: "Amount", numeric: true, start: "1" },
   field: { label: "Field", numeric: false, start: "" },
-  at: { label: "At position", numeric: true, start: "0" },
+  at: { label: "Position", numeric: true, start: "0" },
   text: { label: "Text", numeric: false, start: "" },
-  length: { label: "How many characters", numeric: true, start: "1" },
+  length: { label: "Length", numeric: true, start: "1" },
 };
 
 /** What each operation asks for, and how it is made of what was typed. */
@@ -30,48 +30,48 @@ const verbs: Record<
     fields: ["value"],
     make: (key, d) => ({ f: "put", key, value: parseValue(d.value) }),
   },
-  get: { text: "get: read it", fields: [], make: (key) => ({ f: "get", key }) },
+  get: { text: "get: read a value", fields: [], make: (key) => ({ f: "get", key }) },
   increment: {
-    text: "increment: count up",
+    text: "increment: add to a counter",
     fields: ["by"],
     make: (key, d) => ({ f: "increment", key, by: Number(d.by) }),
   },
   reserve: {
-    text: "reserve: take from a count",
+    text: "reserve: take from a counter",
     fields: ["by"],
     make: (key, d) => ({ f: "reserve", key, amount: Number(d.by) }),
   },
   add: {
-    text: "add: into a set",
+    text: "add: add to a set",
     fields: ["value"],
     make: (key, d) => ({ f: "add", key, value: parseValue(d.value) }),
   },
   remove: {
-    text: "remove: from a set",
+    text: "remove: remove from a set",
     fields: ["value"],
     make: (key, d) => ({ f: "remove", key, value: parseValue(d.value) }),
   },
   patch: {
-    text: "patch: one field of a record",
+    text: "patch: set a record’s field",
     fields: ["field", "value"],
     make: (key, d) => ({ f: "patch", key, field: d.field, value: parseValue(d.value) }),
   },
   insert: {
-    text: "insert: into a text",
+    text: "insert: insert text",
     fields: ["at", "text"],
     make: (key, d) => ({ f: "insert", key, at: Number(d.at), text: d.text }),
   },
   erase: {
-    text: "erase: from a text",
+    text: "erase: erase text",
     fields: ["at", "length"],
     make: (key, d) => ({ f: "erase", key, at: Number(d.at), length: Number(d.length) }),
   },
   cas: {
-    text: "cas: change it only if…",
+    text: "cas: compare and set",
     fields: ["from", "to"],
     make: (key, d) => ({ f: "cas", key, from: parseValue(d.from), to: parseValue(d.to) }),
   },
-  delete: { text: "delete", fields: [], make: (key) => ({ f: "delete", key }) },
+  delete: { text: "delete: delete a key", fields: [], make: (key) => ({ f: "delete", key }) },
 };
 
 const emptyDraft: Draft = Object.fromEntries(
@@ -99,7 +99,7 @@ export function OperationForm({
   return (
     <form
       onSubmit={submit}
-      className="grid grid-cols-2 gap-3 sm:grid-cols-[14rem_minmax(5rem,8rem)_minmax(0,1fr)_auto]"
+      className="grid grid-cols-2 gap-3 sm:grid-cols-[16rem_minmax(5rem,8rem)_minmax(0,1fr)_auto]"
     >
       <SelectField
         label="Operation"

@@ -11,7 +11,7 @@ export function OperationLog({ ops, nameOf }: { readonly ops: readonly OpLine[];
   return (
     <FoldedSection title="Your operations" aside={<Tally ops={ops} />}>
       {ops.length === 0 ? (
-        <p className="text-muted">Nothing yet. Put a value and watch where it goes.</p>
+        <p className="text-muted">Your reads and writes will appear here.</p>
       ) : (
         <ol
           // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling list must be reachable by keyboard.
@@ -40,7 +40,7 @@ function Tally({ ops }: { readonly ops: readonly OpLine[] }) {
   const count = (status: string) => ops.filter((line) => line.outcome?.status === status).length;
   return (
     <p className="text-caption text-muted">
-      {count("ok")} ok · {count("fail")} fail · {count("unknown")} unknown
+      {count("ok")} ok · {count("fail")} failed · {count("unknown")} unknown
     </p>
   );
 }
@@ -48,7 +48,7 @@ function Tally({ ops }: { readonly ops: readonly OpLine[] }) {
 function consequence(line: OpLine, nameOf: NameOf): ReactNode {
   const took = line.tookMs === null ? "" : ` · ${Math.round(line.tookMs)} ms`;
   const { outcome } = line;
-  if (outcome === null) return "under way";
+  if (outcome === null) return "waiting for a response";
   if (outcome.status !== "ok") return `${outcome.why}${took}`;
   const showsValue = line.op.f === "get" || line.op.f === "increment";
   return (
@@ -86,13 +86,13 @@ type Kind = Outcome["status"] | "waiting";
 /** An outcome by shape and word; `unknown` is never drawn like either of the others. */
 const looks: Record<Kind, { icon: typeof Check; className: string; word: string }> = {
   ok: { icon: Check, className: "border-transparent bg-replica text-replica-ink rounded-full", word: "ok" },
-  fail: { icon: X, className: "border-dead text-text rounded-[3px]", word: "fail" },
+  fail: { icon: X, className: "border-dead text-text rounded-[3px]", word: "failed" },
   unknown: {
     icon: CircleQuestionMark,
     className: "border-dashed border-suspect text-text rounded-full",
     word: "unknown",
   },
-  waiting: { icon: LoaderCircle, className: "border-transparent text-muted", word: "under way" },
+  waiting: { icon: LoaderCircle, className: "border-transparent text-muted", word: "pending" },
 };
 
 function OutcomeMark({ outcome }: { readonly outcome: Outcome | null }) {

@@ -46,7 +46,7 @@ export function ConflictsCard({
   if (!keepsAll && decided.length === 0) return null;
   return (
     <Section
-      title={keepsAll ? "Conflicts to settle" : "Conflicts"}
+      title={keepsAll ? "Conflicts to resolve" : "Conflicts"}
       aside={
         <p className="text-caption text-muted">
           <WithTerms text={ruleFacts[merge].name} />
@@ -55,8 +55,8 @@ export function ConflictsCard({
     >
       {keepsAll && open.length === 0 && (
         <p className="text-muted">
-          No key holds several values. Write one key at two sites at once
-          {merge === "revision-tree" ? "" : ", or without reading it first"}, and it will.
+          No key has conflicting values. To create a conflict, write the same key in two cities at once
+          {merge === "revision-tree" ? "" : ", or without reading it first"}.
         </p>
       )}
       {open.slice(0, openShown).map(({ name, state, values }) => (
@@ -87,10 +87,10 @@ function DecidedLast({
 }) {
   return (
     <section
-      aria-label="Decided last"
+      aria-label="Recent conflicts"
       className="not-first:mt-3 not-first:border-t not-first:border-line not-first:pt-3"
     >
-      <h3 className="text-caption font-medium text-muted">Decided last</h3>
+      <h3 className="text-caption font-medium text-muted">Recent conflicts</h3>
       <ul className="mt-1 text-note">
         {receipts.map((receipt) => (
           <li
@@ -117,11 +117,11 @@ function DecidedLast({
 }
 
 const outcomeWords: Readonly<Record<Receipt["outcome"], string>> = {
-  kept: "is kept",
-  overwritten: "is overwritten",
-  merged: "is merged",
-  sibling: "stands beside another",
-  refused: "would have been refused",
+  kept: "was kept",
+  overwritten: "was overwritten",
+  merged: "was merged",
+  sibling: "was kept as a sibling",
+  refused: "would have been rejected",
 };
 
 /**
@@ -152,8 +152,8 @@ function ByRule({
 }) {
   if (keys.length === 0) return null;
   return (
-    <section aria-label="Made one by a rule" className="mt-3 border-t border-line pt-3">
-      <h3 className="text-caption font-medium">Made one by the application's rules</h3>
+    <section aria-label="Merged by application rules" className="mt-3 border-t border-line pt-3">
+      <h3 className="text-caption font-medium">Merged by application rules</h3>
       <ul className="mt-1 space-y-1 text-caption">
         {keys.slice(0, openShown).map(([name, { value, beside }]) => (
           <li key={name} className="wrap-anywhere">
@@ -162,8 +162,8 @@ function ByRule({
             </span>
             <span className="text-muted">
               {" "}
-              made of {beside?.length} writes:{" "}
-              {ruleWords(rulesAbout(cluster.app.rules, name)) || "they are alike"}
+              merged from {beside?.length} writes:{" "}
+              {ruleWords(rulesAbout(cluster.app.rules, name)) || "the values are identical"}
             </span>
           </li>
         ))}

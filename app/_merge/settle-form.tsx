@@ -48,14 +48,14 @@ export function SettleForm({
   }
 
   return (
-    <section aria-label={`Settle ${name}`} className="border-t border-line py-3 first:border-t-0 first:pt-0">
+    <section aria-label={`Resolve ${name}`} className="border-t border-line py-3 first:border-t-0 first:pt-0">
       <h3 className="text-note font-semibold">
         <span translate="no" className="font-mono">
           {name}
         </span>{" "}
         {isTree
-          ? `shows one value, and keeps ${hidden} other ${hidden === 1 ? "branch" : "branches"}`
-          : `holds ${values.length} values side by side`}
+          ? `has a winning revision and ${hidden} conflicting ${hidden === 1 ? "branch" : "branches"}`
+          : `has ${values.length} siblings`}
       </h3>
       <ul className="mt-2 space-y-1.5">
         {values.map((value, i) => (
@@ -69,9 +69,7 @@ export function SettleForm({
             {writers !== null && (
               <span className="text-caption text-muted">{inWords(writers[i] ?? "", nameOf)}</span>
             )}
-            {isTree && (
-              <span className="text-caption text-muted">{i === 0 ? "shown" : "kept out of sight"}</span>
-            )}
+            {isTree && <span className="text-caption text-muted">{i === 0 ? "winner" : "hidden"}</span>}
             <Button
               size="small"
               disabled={busy}
@@ -85,20 +83,18 @@ export function SettleForm({
       </ul>
       {unfit !== "" && (
         <p className="mt-1.5 text-caption text-muted">
-          The rule {unfit} makes nothing of values of these kinds, so a person decides.
+          The rule {unfit} cannot merge values of these types, so you must choose.
         </p>
       )}
       {isTree && (
         <p className="mt-1.5 text-caption text-muted">
-          Deleting what is shown brings the next branch into sight. Settling ends all branches
-          {values.length <= hidden &&
-            ", with those not listed here: they hold a value listed already, or none"}
-          .
+          Deleting the winner reveals the next branch. Resolving the conflict closes all branches
+          {values.length <= hidden && ", including unlisted ones that hold a duplicate value or none"}.
         </p>
       )}
       <form onSubmit={submit} className="mt-2 flex items-end gap-2">
         <TextField
-          label={`Or write one value instead of all, for ${name}`}
+          label={`Or enter a new value for ${name}`}
           mono
           required
           className="flex-1"
@@ -106,11 +102,11 @@ export function SettleForm({
           onChange={(event) => setDraft(event.target.value)}
         />
         <Button type="submit" disabled={busy}>
-          Settle
+          Resolve
         </Button>
       </form>
       <p role="status" className="text-note not-empty:mt-2">
-        {refused !== null && `Not settled: ${refused}`}
+        {refused !== null && `Could not resolve the conflict: ${refused}`}
       </p>
     </section>
   );

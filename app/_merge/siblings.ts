@@ -33,7 +33,7 @@ export async function settle(
   const read = await run({ f: "get", key });
   if (read.status !== "ok") return read.why;
   if (canonicalJson(read.value) !== canonicalJson(seen.value))
-    return "Another value has arrived since: look at all of them again.";
+    return "Another value has just arrived. Review the values and try again.";
   return whyNot(await run(put));
 }
 

@@ -7,11 +7,11 @@ type VersionsKeptProps = { readonly versions: KeptVersions | null; readonly name
 export function VersionsKept({ versions, nameOf }: VersionsKeptProps) {
   if (versions === null) return null;
   const { count, lackedBy } = versions;
-  const lacking = lackedBy.map((one) => `${nameOf(one.site)} lacks ${one.count}`).join(", ");
+  const lacking = lackedBy.map((one) => `${nameOf(one.site)} is missing ${one.count}`).join(", ");
   return (
     <p className="mt-3 text-label text-muted">
       {count === 1 ? "1 write is" : `${count} writes are`} kept for your merge function.
-      {lacking !== "" && ` ${lacking}. None is forgotten while anybody lacks one.`}
+      {lacking !== "" && ` ${lacking}. They are kept until every city has them all.`}
     </p>
   );
 }

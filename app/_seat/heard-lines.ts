@@ -1,9 +1,10 @@
 import type { ErrorCode } from "@/lib/protocol/error-code";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation, Outcome } from "@/lib/protocol/operation";
+import { sideInside } from "@/lib/protocol/words";
 import type { OpLine, RunningSeat } from "@/lib/session/view-model";
 import { shortValue } from "../_kit/format";
-import { listWords, type NameOf } from "../_site/names";
+import { listWords, type NameOf, primaryTerm } from "../_site/names";
 import type { HeardLine } from "./heard";
 import { type Cut, onlyServer, sideOf } from "./standing";
 import { lineOf } from "./tasks/lines";
@@ -32,7 +33,14 @@ export function heardLines(view: RunningSeat, { nameOf, cut, cutSince }: Hearing
     const isApart = cut !== null && cutSince !== null && line.startedAt >= cutSince;
     const more = isApart ? whoDoesNotKnow(line, cut) : countWords(line, view);
     const only = onlyServer(view.podPicture);
-    const heard = heardOf(line, { me: view.site, nameOf, only, more, task: view.act?.task ?? null });
+    const heard = heardOf(line, {
+      me: view.site,
+      nameOf,
+      only,
+      more,
+      primary: primaryTerm(view.podPicture),
+      task: view.act?.task ?? null,
+    });
     return i < told.length - 1 ? { ...heard, isEarlier: true } : heard;
   });
   if (isAway) return [awayLine, ...lines];
@@ -44,19 +52,19 @@ function whoDoesNotKnow({ outcome }: OpLine, { sides }: Cut): string | null {
   if (outcome?.status !== "ok") return null;
   const saver = sideOf(sides, outcome.servedBy);
   const names = sides.map(({ name }) => name).filter((name) => name !== saver);
-  return `${listWords(names)} ${names.length === 1 ? "does" : "do"} not know yet`;
+  return `Not yet replicated to ${listWords(names.map(sideInside))}`;
 }
 
 const earlyLine: HeardLine = {
   look: "waiting",
   text: "One moment",
-  more: "The cities are getting to know each other.",
+  more: "The cluster is starting.",
 };
 
 const awayLine: HeardLine = {
   look: "unknown",
   text: "The lab server is unreachable",
-  more: "This page connects again by itself.",
+  more: "This page will reconnect automatically.",
 };
 
 /** "Your 3rd vote", as long as the page remembers them all. */
@@ -73,28 +81,30 @@ function countWords(line: OpLine, { ops, hasAllOps }: RunningSeat): string | nul
  * Why a write was refused, in a few words; what is not here is told by its own sentence. What the real system
  * would say to its client is for Details.
  */
-const refusals: Partial<Readonly<Record<ErrorCode, string>>> = {
-  NOT_PRIMARY: "your city only copies",
-  NO_PRIMARY: "nobody leads",
-  NO_LEASE: "nobody may lead now",
-  FENCED: "another city leads now",
-  NO_REPLICAS: "too few copies answer",
-  DRAINING: "the system is changing",
-  REBUILDING: "the city is still copying",
-  FROZEN: "the class stands still",
-  UNREACHABLE: "the leader cannot be reached",
-  UNAVAILABLE: "too few cities answer",
-  RIGHTS_EXHAUSTED: "none are left here",
-  CAS_MISMATCH: "somebody was faster",
-  CERTIFICATION_FAILED: "somebody was faster",
-  REVISION_CONFLICT: "somebody changed it first",
-  STALE: "this copy is too old",
-  TOO_BUSY: "too many at once",
-  CLOCK_AHEAD: "the clock is too fast",
-};
+const refusals = (primary: string): Partial<Readonly<Record<ErrorCode, string>>> => ({
+  NOT_PRIMARY: "your city is a replica",
+  NO_PRIMARY: `there is no ${primary}`,
+  NO_LEASE: `the ${primary}’s lease expired`,
+  FENCED: `there is a new ${primary}`,
+  NO_REPLICAS: "too few replicas respond",
+  DRAINING: "the cluster is reconfiguring",
+  REBUILDING: "the replica is rebuilding",
+  FROZEN: "the class is paused",
+  UNREACHABLE: `the ${primary} is unreachable`,
+  UNAVAILABLE: "no quorum",
+  RIGHTS_EXHAUSTED: "none left in this city",
+  CAS_MISMATCH: "someone got there first",
+  CERTIFICATION_FAILED: "someone got there first",
+  REVISION_CONFLICT: "someone changed it first",
+  STALE: "this replica is too far behind",
+  TOO_BUSY: "too many requests",
+  CLOCK_AHEAD: "the clock is too far ahead",
+});
 
 type Telling = {
   readonly me: string;
+  /** What this cluster calls its primary: "leader" under consensus. */
+  readonly primary: string;
   readonly nameOf: NameOf;
   /** The one city that holds everything, where there is one. */
   readonly only: string | null;
@@ -105,8 +115,11 @@ type Telling = {
 };
 
 /** What became of one operation, as its student reads it. */
-function heardOf({ op, outcome, tookMs }: OpLine, { me, nameOf, only, more, task }: Telling): HeardLine {
-  if (outcome === null) return { look: "waiting", text: "On its way", more: null };
+function heardOf(
+  { op, outcome, tookMs }: OpLine,
+  { me, nameOf, only, more, task, primary }: Telling,
+): HeardLine {
+  if (outcome === null) return { look: "waiting", text: "Sending…", more: null };
   const took = tookMs === null ? "" : ` in ${msWords(tookMs)}`;
   switch (outcome.status) {
     case "ok": {
@@ -116,9 +129,9 @@ function heardOf({ op, outcome, tookMs }: OpLine, { me, nameOf, only, more, task
       return { look: "saved", text: savedWords(deedOf(op, task), `${by}${took}`), more };
     }
     case "fail":
-      return refused(op, outcome, { me, nameOf, only, task });
+      return refused(op, outcome, { me, nameOf, only, task, primary });
     case "unknown":
-      return { look: "unknown", text: `No answer${took}`, more: "It may be saved, or not." };
+      return { look: "unknown", text: `Not acknowledged${took}`, more: "It may or may not have been saved." };
   }
 }
 
@@ -133,21 +146,21 @@ export function nameOfWrite(op: Operation, task: ActTask | null): string {
 function refused(
   op: Operation,
   { error, why, servedBy }: Exclude<Outcome, { status: "ok" }>,
-  { me, nameOf, only, task }: Omit<Telling, "more">,
+  { me, nameOf, only, task, primary }: Omit<Telling, "more">,
 ): HeardLine {
   const missed = missedWords(op, task);
   const isGone = error === "NO_PRIMARY" || error === "SITE_DOWN";
   if (isGone && only !== null) {
     const who = only === me ? "your city" : nameOf(only);
-    return { look: "refused", text: `Refused: ${who} does not answer`, more: missed };
+    return { look: "refused", text: `Failed: ${who} is not responding`, more: missed };
   }
-  if (error === "SITE_DOWN") return { look: "refused", text: "Refused: nobody is there", more: why };
+  if (error === "SITE_DOWN") return { look: "refused", text: "Failed: the data centre is down", more: why };
   if (error === "NOT_PRIMARY" && servedBy !== null && servedBy !== me)
-    return { look: "refused", text: `Refused: ${nameOf(servedBy)} only copies`, more: missed };
-  const words = refusals[error];
+    return { look: "refused", text: `Rejected: ${nameOf(servedBy)} is a replica`, more: missed };
+  const words = refusals(primary)[error];
   return words === undefined
-    ? { look: "refused", text: "Refused", more: why }
-    : { look: "refused", text: `Refused: ${words}`, more: missed };
+    ? { look: "refused", text: "Rejected", more: why }
+    : { look: "refused", text: `Rejected: ${words}`, more: missed };
 }
 
 /** One tap in the words of its task; null where "it" says enough. */
@@ -167,11 +180,11 @@ function savedWords(deed: Deed, how: string): string {
     case "line":
       return `“${shortened(deed.name)}” was saved ${how}`;
     case "seat":
-      return `You took seat ${deed.name}. Saved ${how}`;
+      return `You booked seat ${deed.name}. Saved ${how}`;
     case "in":
-      return `${deed.name} in, saved ${how}`;
+      return `${deed.name} added. Saved ${how}`;
     case "out":
-      return `${deed.name} out, saved ${how}`;
+      return `${deed.name} removed. Saved ${how}`;
     default:
       return `Saved ${how}`;
   }
@@ -180,8 +193,8 @@ function savedWords(deed: Deed, how: string): string {
 /** What a refusal means for whoever tapped. */
 function missedWords(op: Operation, task: ActTask | null): string {
   const deed = deedOf(op, task);
-  if (deed?.is === "seat") return `Seat ${deed.name} is not yours.`;
-  return op.f === "increment" ? "This vote does not count." : "It was not saved.";
+  if (deed?.is === "seat") return `Seat ${deed.name} was not booked.`;
+  return op.f === "increment" ? "This vote was not counted." : "It was not saved.";
 }
 
 function shortened(line: string): string {

@@ -80,7 +80,7 @@ export function SavedHereOnly({ saved, task }: Pick<Offline, "saved"> & { readon
 
 /** The votes of a partition under both rules, with the projector's figures. */
 export function mergeWords({ cast, lww, crdt }: NonNullable<ActResult["merges"]>): string {
-  return `Of ${counted(cast, "vote")} cast during the partition, last write wins keeps ${lww} and a CRDT keeps ${crdt}.`;
+  return `Of ${counted(cast, "vote")} cast during the partition, last-write-wins keeps ${lww} and a CRDT keeps ${crdt}.`;
 }
 
 /** The act's comparison once it has a result. Without one, a phone that was offline compares its own merged totals. */
@@ -91,6 +91,6 @@ export function comparisonOf(view: RunningSeat, key: string, wasOffline: boolean
   if (!wasOffline || view.part !== "site") return null;
   const [lww, crdt] = [view.engine.merges.lww?.[key], view.engine.merges.crdt?.[key]];
   return typeof lww === "number" && typeof crdt === "number"
-    ? `After merging, last write wins counts ${lww}, a CRDT counts ${crdt}.`
+    ? `After merging, last-write-wins counts ${lww} and a CRDT counts ${crdt}.`
     : null;
 }

@@ -38,7 +38,7 @@ export function beforeWords(
 ): string | null {
   if (before === null) return null;
   const isThere = pod?.sites.some((site) => site.id === before && isHere(site)) === true;
-  return isThere ? `${nameOf(before)} led before you.` : `${nameOf(before)} went silent.`;
+  return isThere ? `You took over from ${nameOf(before)}.` : `${nameOf(before)} stopped responding.`;
 }
 
 /** What this page has seen of the act under way, whatever it shows now. */

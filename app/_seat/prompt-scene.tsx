@@ -1,6 +1,7 @@
 import type { ReactNode } from "react";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { unitOfTask } from "../_screen/words";
+import { primaryTerm } from "../_site/names";
 import { AssistButton } from "./do-button";
 import { Frame, Headline, Say } from "./frame";
 import { Me } from "./me";
@@ -22,7 +23,13 @@ export function PromptScene({
   return (
     <Frame
       tone={isPrimary ? "leads" : "sand"}
-      header={<Me city={view.city} mark={null} note={isPrimary ? "Primary" : undefined} />}
+      header={
+        <Me
+          city={view.city}
+          mark={null}
+          note={isPrimary ? <span className="capitalize">{primaryTerm(view.podPicture)}</span> : undefined}
+        />
+      }
       top={
         prompt === "close-tab" ? (
           <>

@@ -11,7 +11,7 @@ export function QuestionTop({
   leader,
 }: {
   readonly question: ActQuestion;
-  /** "You lead", "Mumbai leads"; null where nobody does. */
+  /** "Mumbai is the primary"; null if there is none. */
   readonly leader: string | null;
 }) {
   return (

@@ -31,9 +31,9 @@ export function Down({
           <Headline>Your city is down.</Headline>
           <Say>
             {onlyServer(view.podPicture) === null
-              ? "Watch what the others do without it. "
-              : "Everything was here, and nobody else has a copy. "}
-            {!waits && "It comes back with what its disk holds."}
+              ? "Watch how the cluster copes without it. "
+              : "It held all the data, and there is no replica. "}
+            {!waits && "It will restart with the data on its disk."}
           </Say>
         </>
       }
@@ -41,7 +41,7 @@ export function Down({
     >
       {!waits && (
         <DoButton size="plain" disabled={!settled} onClick={onRestart}>
-          Start it again
+          Restart my city
         </DoButton>
       )}
     </Frame>
@@ -63,11 +63,11 @@ export function StandsStill({
       header={<Me city={city} mark={all ? "replica" : "suspect"} />}
       top={
         <>
-          <Headline>{all ? "Everything stands still." : "Your city stands still."}</Headline>
+          <Headline>{all ? "The class is paused." : "Your city is paused."}</Headline>
           <Say>
             {all
-              ? "The teacher has stopped the class. Nothing is lost."
-              : "It does not know that itself. The others hear nothing from it."}
+              ? "The teacher has paused every city. No data is lost."
+              : "It cannot tell that it is paused. To the other cities, it looks like a crash."}
           </Say>
         </>
       }
@@ -94,15 +94,17 @@ export function Lobby({ view }: { readonly view: RunningSeat }) {
             <circle r="12" className="pulse-once fill-replica" />
           </svg>
           <Headline size="huge" className="mt-[min(2.25rem,4dvh)]">{`You are ${view.city}.`}</Headline>
-          <Say className="text-[1.3125rem]">Your city is lit on the big screen. Keep this page open.</Say>
+          <Say className="text-[1.3125rem]">
+            This tab is now a city on the projector’s map. Keep this page open.
+          </Say>
         </>
       }
     >
       <p className="text-xl leading-tight font-[550]">
         {here === 1
           ? "You are the first one here."
-          : `${here} cities are here${bots === 0 ? "" : `, ${bots} of them bots`}.`}
-        <small className="block text-base font-normal text-muted">It begins soon.</small>
+          : `${here} cities have joined${bots === 0 ? "" : `, ${bots} of them bots`}.`}
+        <small className="block text-base font-normal text-muted">The lesson will start soon.</small>
       </p>
     </Frame>
   );
@@ -115,13 +117,13 @@ export function LessonOver({ view }: { readonly view: RunningSeat }) {
       header={<Me city={view.city} mark="replica" />}
       top={
         <>
-          <Headline>That was it.</Headline>
-          <Say>See what you broke, what it cost, and what became of your writes.</Say>
+          <Headline>Lesson complete.</Headline>
+          <Say>See what you broke, what it cost, and what happened to your writes.</Say>
         </>
       }
     >
       <DoLink href={`/report/${view.lab.code}#${view.picture?.lesson?.reportToken ?? ""}&city=${view.site}`}>
-        What we broke
+        Open the report
       </DoLink>
     </Frame>
   );

@@ -4,7 +4,7 @@ import { unreachable } from "@/lib/kernel/assert";
 import { sideInside } from "@/lib/protocol/words";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { later } from "../_kit/later";
-import type { NameOf } from "../_site/names";
+import { type NameOf, primaryTerm } from "../_site/names";
 import { DoButton, FooterButton } from "./do-button";
 import { Frame, Headline } from "./frame";
 import { Me, markOf } from "./me";
@@ -88,7 +88,9 @@ export function SeatNow({
       const question = view.act?.question;
       if (question === null || question === undefined) return null;
       const leader = view.podPicture?.view.primary ?? null;
-      const leads = leader === view.site ? "You lead" : leader && `${nameOf(leader)} leads`;
+      const leads =
+        leader &&
+        `${leader === view.site ? "You are" : `${nameOf(leader)} is`} the ${primaryTerm(view.podPicture)}`;
       return (
         <Frame
           grows
@@ -128,9 +130,9 @@ export function SeatNow({
           footer={footer}
         >
           <p className="mt-auto text-xl leading-[1.3] font-[550]">
-            The network is whole again.
+            The partition has healed.
             <br />
-            The seat is not.
+            The seat is double-booked.
           </p>
           <DoButton
             size="plain"
@@ -216,7 +218,7 @@ function TornSeat({
     <svg
       viewBox="-12 -2 366 334"
       role="img"
-      aria-label={`${place}, torn in two: one half is ${other}'s, the other is yours.`}
+      aria-label={`Seat ${place} was booked by both you and ${other}.`}
       className="mx-[-0.75rem] mt-[min(2.125rem,3.4dvh)] min-h-40 shrink basis-82"
     >
       <defs>

@@ -67,7 +67,7 @@ function SeatPage({ seat, code }: { readonly seat: Seat; readonly code: string }
 }
 
 function roleOf(view: RunningSeat): string {
-  if (view.part !== "site") return view.part;
+  if (view.part !== "site") return view.part === "customer" ? "client" : "waiting";
   return view.state === "crashed" ? "down" : view.engine.role;
 }
 
@@ -94,16 +94,16 @@ function Joining({ code, trouble = null }: { readonly code: string; readonly tro
 
 const overCopy = {
   kicked: {
-    title: "The teacher has taken this seat back",
-    text: "Your city is free for somebody else. Ask the teacher whether you should join again.",
+    title: "The teacher has removed you from the lab",
+    text: "Your city is now free for someone else. Ask the teacher whether you should join again.",
   },
   superseded: {
-    title: "This seat runs in another tab now",
-    text: "Only one tab can be a city. Go on there, or become another city here.",
+    title: "Your city is open in another tab",
+    text: "A city runs in one tab at a time. Continue in the other tab, or join as a new city here.",
   },
   "lab-ended": {
     title: "This lab has ended",
-    text: "The teacher erased it or its time was up. Nothing of it is left on this computer.",
+    text: "It expired, or the teacher deleted it. Its data has been removed from this device.",
   },
 } as const;
 
@@ -118,13 +118,13 @@ function OverPage({ why, code }: { readonly why: keyof typeof overCopy; readonly
           <Say>{text}</Say>
         </>
       }
-      footer={why !== "lab-ended" && <a href="/">To the start page</a>}
+      footer={why !== "lab-ended" && <a href="/">Go to the home page</a>}
     >
       <DoLink
         // A full load, so that the page claims a seat from the start.
         href={why === "lab-ended" ? "/" : `/lab/${code}`}
       >
-        {why === "lab-ended" ? "To the start page" : "Take a new seat"}
+        {why === "lab-ended" ? "Go to the home page" : "Join as a new city"}
       </DoLink>
     </Frame>
   );

@@ -16,7 +16,7 @@ export function CutBanner({ standing }: { readonly standing: Standing }) {
   const count = cut.others.reduce((sum, { cities }) => sum + cities.length, 0);
   return (
     <SideBanner name={listWords(cut.others.map(({ name }) => name))} tone={toneOfSide(cut.sides, first)}>
-      {`${count} ${count === 1 ? "city" : "cities"} cannot hear you`}
+      {`${count} ${count === 1 ? "city" : "cities"} unreachable`}
     </SideBanner>
   );
 }
@@ -24,11 +24,14 @@ export function CutBanner({ standing }: { readonly standing: Standing }) {
 /** What the page says of the city itself; null where the task has the headline. */
 export function StandTop({
   standing,
+  primary,
   before,
   isTight,
   nameOf,
 }: {
   readonly standing: Standing;
+  /** What this cluster calls its primary: "leader" under consensus. */
+  readonly primary: string;
   /** What became of who led before, as a sentence; null where nobody is known to have. */
   readonly before: string | null;
   /** The task is more than one button, and needs the room of the large hexagon. */
@@ -46,13 +49,13 @@ export function StandTop({
         return (
           <>
             <Headline className="mt-4">
-              {isAlone ? "You lead alone." : `You lead ${sideInside(name)}.`}
+              {isAlone ? `You are an isolated ${primary}.` : `You are ${primary} for ${sideInside(name)}.`}
             </Headline>
             {isAlone && (
               <Say>
                 {canWrite
-                  ? "What you save now, nobody copies."
-                  : "Nobody copies, so you may not say “saved”."}
+                  ? "Your writes are not being replicated."
+                  : "You cannot acknowledge writes while you are cut off."}
               </Say>
             )}
           </>
@@ -70,11 +73,11 @@ export function StandTop({
             </svg>
           )}
           <Headline size="huge" className="mt-[min(1.625rem,2.6dvh)]">
-            {standing.alone ? "You hold it all." : "You lead now."}
+            {standing.alone ? "You are the server." : `You are the ${primary}.`}
           </Headline>
           <Say className="text-[1.3125rem]">
             {standing.alone
-              ? "No other city has a copy."
+              ? "You hold all the data. There is no replica."
               : `${before === null ? "" : `${before} `}Every write now goes through you.`}
           </Say>
         </div>
@@ -95,7 +98,7 @@ export function StandTop({
       return (
         <>
           <Headline size="huge">Nobody can write.</Headline>
-          <Say>{`Keep trying. ${hopeWords(standing, nameOf)}`}</Say>
+          <Say>{`Keep trying. ${hopeWords(standing, primary, nameOf)}`}</Say>
         </>
       );
   }
@@ -105,13 +108,19 @@ export function StandTop({
 function heldUpWords({ mine, others, hasSite }: Cut): string {
   const serving = others.find(({ canWrite }) => canWrite);
   if (!hasSite && serving !== undefined)
-    return `No site here can save. Your app may find ${sideInside(serving.name)}.`;
+    return `This side cannot accept writes. Yours may be routed to ${sideInside(serving.name)}.`;
   return `Nobody here can write.${mine.why === null ? "" : ` ${mine.why}.`}`;
 }
 
 /** What whoever cannot write is waiting for. */
-function hopeWords({ only, next, noMajority }: Extract<Standing, { is: "dark" }>, nameOf: NameOf): string {
-  if (only !== null) return `Everything was in ${nameOf(only)}, and nobody can take over.`;
+function hopeWords(
+  { only, next, noMajority }: Extract<Standing, { is: "dark" }>,
+  primary: string,
+  nameOf: NameOf,
+): string {
+  if (only !== null) return `${nameOf(only)} held all the data, and there is no standby.`;
   if (noMajority !== null) return noMajority;
-  return next === null ? "Somebody has to take over." : `${nameOf(next)} leads now, and is not found yet.`;
+  return next === null
+    ? `The cluster needs a working ${primary}.`
+    : `${nameOf(next)} is the ${primary}, but clients have not reached it yet.`;
 }

@@ -3,7 +3,7 @@ import { type ReactNode, useState } from "react";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { OwnWords, quotable } from "../_kit/own-words";
-import type { NameOf } from "../_site/names";
+import { type NameOf, primaryTerm } from "../_site/names";
 import { DoButton, FooterButton } from "./do-button";
 import { Frame, Headline, Say } from "./frame";
 import { Heard } from "./heard";
@@ -73,7 +73,7 @@ export function TaskScene({
         ) : standing.is === "plain" ? (
           <>
             <Headline isOwn={task.ask !== ""} size={middle === undefined ? "auto" : "column"}>
-              {task.ask || "Watch the big screen."}
+              {task.ask || "Watch the projector."}
             </Headline>
             {judged === null ? say !== null && !isEarly && <Say>{say}</Say> : <Say>{judged}</Say>}
             {comparison !== null && <Say className={judged === null ? "" : "short:hidden"}>{comparison}</Say>}
@@ -81,7 +81,9 @@ export function TaskScene({
         ) : (
           <>
             <StandTop
-              {...{ standing, nameOf }}
+              standing={standing}
+              nameOf={nameOf}
+              primary={primaryTerm(view.podPicture)}
               before={beforeWords(past, view.podPicture, nameOf)}
               isTight={task.do !== "vote"}
             />
@@ -126,12 +128,12 @@ function podName({ act, picture, podPicture }: RunningSeat): string | undefined 
 function judgedAnswer({ act, picture }: RunningSeat): ReactNode {
   const told = picture?.lesson?.acts.find(({ id }) => id === act?.id);
   if (act === null || act.answer === null || told == null || told.expected === null) return null;
-  if (act.answer === told.result?.truth) return "You were right.";
+  if (act.answer === told.result?.truth) return "Your prediction was right.";
   const why = told.whyNot?.[act.answer] ?? "";
   if (why === "") return null;
   return (
     <>
-      You said “<OwnWords>{quotable(act.question?.answers[act.answer] ?? "")}</OwnWords>”.{" "}
+      You predicted “<OwnWords>{quotable(act.question?.answers[act.answer] ?? "")}</OwnWords>”.{" "}
       <OwnWords>{why}</OwnWords>
     </>
   );
@@ -151,8 +153,8 @@ function needsAsking({ do: deed, ask }: ActTask, standing: Standing): boolean {
   return canWrite && ask !== "" && (deed === "book" || deed === "cart");
 }
 
-const vote: ActTask = { do: "vote", ask: "Tap, and see who saves it.", key: "votes", by: "site" };
-const write: ActTask = { do: "none", ask: "Write, and see who saves it.", key: "", by: "site" };
+const vote: ActTask = { do: "vote", ask: "Vote, and see which city saves it.", key: "votes", by: "site" };
+const write: ActTask = { do: "none", ask: "Write, and see which city saves it.", key: "", by: "site" };
 
 /** A lab without a lesson: count together, or write any key. */
 export function FreeScene({

@@ -29,8 +29,8 @@ export function namesOfClass(lab: SeatPicture | null): NameOf {
 }
 
 /** What the site that takes the writes is called. */
-export function primaryTerm({ view }: Pick<SeatPod, "view">): "leader" | "primary" {
-  return view.cluster.mode === "consensus" ? "leader" : "primary";
+export function primaryTerm(pod: Pick<SeatPod, "view"> | null): "leader" | "primary" {
+  return pod?.view.cluster.mode === "consensus" ? "leader" : "primary";
 }
 
 /** "Mumbai, Pune and Delhi". */

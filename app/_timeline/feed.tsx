@@ -18,7 +18,7 @@ export function Feed({
   readonly count?: number;
 }) {
   const told = tellable(events, nameOf, count);
-  if (told.length === 0) return <p className="text-muted">Nothing yet.</p>;
+  if (told.length === 0) return <p className="text-muted">No events yet.</p>;
   return (
     <ol
       // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling list must be reachable by keyboard.
@@ -72,7 +72,7 @@ function describeEvent(event: TraceEvent, nameOf: NameOf): string | null {
     case "fault":
       return `${faultSentence(event.verb, event.fields, nameOf)}${causes[event.cause]}`;
     case "discard":
-      return `${site} gave up ${inWords(event.op, nameOf)} (key ${event.key}): ${inWords(event.why, nameOf)}`;
+      return `${site} discarded ${inWords(event.op, nameOf)} (key ${event.key}): ${inWords(event.why, nameOf)}`;
     case "note":
       return event.text;
     case "invoke":
@@ -105,12 +105,12 @@ function quoted(preset: string): string {
   return words === preset ? preset : `“${words}”`;
 }
 
-const causes = { planned: "", accident: " (an accident)", reaction: " (switched off from outside)" } as const;
+const causes = { planned: "", accident: " (unplanned)", reaction: " (powered off by fencing)" } as const;
 
 const detected = {
-  alive: "heard from",
-  suspect: "suspected",
-  dead: "held to be dead",
+  alive: "responding",
+  suspect: "suspected down",
+  dead: "declared dead",
   asleep: "asleep",
 } as const;
 
@@ -124,25 +124,25 @@ export function faultSentence(verb: string, raw: Json, nameOf: NameOf): string {
   const pair = () => `${name("from")} ${fields.oneWay === true ? "→" : "↔"} ${name("to")}`;
   const sentences: Readonly<Record<string, () => string>> = {
     crash: () =>
-      `${name("site")} crashed${fields.disk === "lost" ? " and lost its disk" : ", its disk is kept"}`,
-    restart: () => `${name("site")} starts again`,
+      `${name("site")} crashed${fields.disk === "lost" ? " and lost its disk" : " with its disk intact"}`,
+    restart: () => `${name("site")} restarted`,
     pause: () => `${name("site")} is paused`,
-    resume: () => `${name("site")} goes on`,
+    resume: () => `${name("site")} resumed`,
     partition: () => `The network is partitioned: ${groupWords(fields.groups, nameOf)}`,
-    cut: () => `Cut: ${pair()}`,
-    mend: () => `Mended: ${pair()}`,
+    cut: () => `Link cut: ${pair()}`,
+    mend: () => `Link restored: ${pair()}`,
     pull: () => `Cable pulled: ${pair()}`,
     plug: () => `Cable plugged in: ${pair()}`,
-    isolate: () => `${name("site")} is cut off from everything`,
-    reconnect: () => `${name("site")} is connected again`,
+    isolate: () => `${name("site")} is isolated`,
+    reconnect: () => `${name("site")} reconnected`,
     heal: () => "The network is healed",
     link: () => `${pair()}: ${conditionWords(fields)}`,
-    clock: () => `The clock of ${name("site")} ${clockWords(fields)}`,
-    disk: () => `The disk of ${name("site")} ${diskWords(fields.delayMs)}`,
+    clock: () => `${name("site")}’s clock ${clockWords(fields)}`,
+    disk: () => `${name("site")}’s disk ${diskWords(fields.delayMs)}`,
     apply: () => `${name("site")} ${applyWords(fields.opsPerSec)}`,
-    promote: () => `${name("site")} is to be primary, by hand`,
-    failback: () => `${name("site")} is to be primary again, by hand`,
-    rejoin: () => `${name("site")} is let back in, by hand`,
+    promote: () => `Manual promotion of ${name("site")}`,
+    failback: () => `Manual failback to ${name("site")}`,
+    rejoin: () => `Manual rejoin of ${name("site")}`,
     configure: () => configureWords(fields),
     reset: () => "All data and faults are reset",
   };
@@ -161,40 +161,40 @@ function groupWords(groups: Json | undefined, nameOf: NameOf): string {
 
 function conditionWords(fields: Fields): string {
   const parts = [
-    typeof fields.delayMs === "number" && `${fields.delayMs} ms slower`,
+    typeof fields.delayMs === "number" && `${fields.delayMs} ms delay`,
     typeof fields.jitterMs === "number" && `± ${fields.jitterMs} ms`,
-    typeof fields.lossPct === "number" && `${fields.lossPct} % lost`,
-    typeof fields.duplicatePct === "number" && `${fields.duplicatePct} % doubled`,
-    typeof fields.reorderPct === "number" && `${fields.reorderPct} % out of order`,
-    typeof fields.bandwidthOps === "number" && `at most ${fields.bandwidthOps} messages a second`,
+    typeof fields.lossPct === "number" && `${fields.lossPct} % loss`,
+    typeof fields.duplicatePct === "number" && `${fields.duplicatePct} % duplicated`,
+    typeof fields.reorderPct === "number" && `${fields.reorderPct} % reordered`,
+    typeof fields.bandwidthOps === "number" && `at most ${fields.bandwidthOps} messages per second`,
   ].filter((part) => typeof part === "string");
-  return parts.length === 0 ? "as before" : parts.join(", ");
+  return parts.length === 0 ? "unchanged" : parts.join(", ");
 }
 
 function clockWords(fields: Fields): string {
   const skew = fields.skewMs;
-  if (typeof skew === "number") return skew === 0 ? "is right again" : `${secondsWords(skew)} from now on`;
+  if (typeof skew === "number") return skew === 0 ? "is correct again" : `${secondsWords(skew)} from now on`;
   const jump = fields.jumpMs;
-  return typeof jump === "number" ? `jumped, ${secondsWords(jump)}` : "drifts";
+  return typeof jump === "number" ? `jumped and ${secondsWords(jump)}` : "drifts";
 }
 
 function diskWords(delayMs: Json | undefined): string {
   return typeof delayMs === "number" && delayMs > 0
-    ? `takes ${delayMs} ms a write`
-    : "has its own pace again";
+    ? `takes ${delayMs} ms per write`
+    : "is back to full speed";
 }
 
 function applyWords(opsPerSec: Json | undefined): string {
   return typeof opsPerSec === "number"
-    ? `applies at most ${opsPerSec} writes a second`
-    : "applies at its own pace again";
+    ? `applies at most ${opsPerSec} writes per second`
+    : "applies writes at full speed again";
 }
 
 /** A preset by its name, else the axes that were changed: the view that follows says what comes of it. */
 function configureWords({ preset, ...axes }: Fields): string {
   const changed = listWords(Object.entries(axes).map(([axis, value]) => axisWords(axis, value)));
   if (typeof preset !== "string") return `The cluster is reconfigured: ${changed}`;
-  return `The cluster is reconfigured: ${presetWords(preset)}${changed === "" ? "" : `, but for ${changed}`}`;
+  return `The cluster is reconfigured: ${presetWords(preset)}${changed === "" ? "" : `, with changes to ${changed}`}`;
 }
 
 /** `merge: siblings`; of what has parts of its own, the name alone. */

@@ -233,7 +233,7 @@ export function createCarrier(
       const isDead = hearing.silentMs() > silenceMs;
       sayHere(false);
       tryDirect();
-      if (!isLate && isDead) direct?.rebuild("the direct path fell silent");
+      if (!isLate && isDead) direct?.rebuild("the direct connection timed out");
     },
     isHeard: presence.isHeard,
     path() {
@@ -242,7 +242,7 @@ export function createCarrier(
       if (usesDirect()) return { via: direct.via(), relayReason: null };
       return {
         via: "relay",
-        relayReason: direct.isOpen() ? "the direct path says nothing" : direct.reason(),
+        relayReason: direct.isOpen() ? "the direct connection is not responding" : direct.reason(),
       };
     },
     waitingBytes: sender.waitingBytes,

@@ -85,7 +85,7 @@ export function createAttempt(
 
   /** The browser's refusals end the attempt, not the page. */
   function untilRefused(work: Promise<void>): void {
-    work.catch((error: unknown) => die(`the browser refused: ${String(error)}`));
+    work.catch((error: unknown) => die(`the browser reported a WebRTC error: ${String(error)}`));
   }
 
   pc.onicecandidate = ({ candidate }) => {
@@ -96,7 +96,7 @@ export function createAttempt(
     say({ type: "candidate", attempt: number, candidate: text, sdpMid, sdpMLineIndex });
   };
   pc.onconnectionstatechange = () => {
-    if (pc.connectionState === "failed") die("the direct path failed");
+    if (pc.connectionState === "failed") die("the direct connection failed");
   };
 
   return {
@@ -235,8 +235,8 @@ function openChannels(
     channel.binaryType = "arraybuffer";
     channel.bufferedAmountLowThreshold = lowWaterBytes;
     channel.onbufferedamountlow = events.onDrain;
-    channel.onclose = () => events.onDead("the direct path was closed");
-    channel.onerror = () => events.onDead("the direct path broke");
+    channel.onclose = () => events.onDead("the direct connection was closed");
+    channel.onerror = () => events.onDead("the direct connection reported an error");
     channel.onmessage = ({ data }) => {
       // Text is no frame: an empty one is, and is counted where frames are read.
       events.onFrame(data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(0));

@@ -91,7 +91,7 @@ export type Path = {
 };
 
 export function createPath(options: DirectPathOptions): Path {
-  const reason = "a direct path is being tried";
+  const reason = "trying to connect directly";
   return {
     options,
     state: { name: "stopped" },
@@ -164,12 +164,12 @@ function build(path: Path, number: () => number, again: (path: Path) => void): A
   try {
     const attempt = createAttempt(number(), make(), timing.after, attemptEvents(path));
     const patience = patienceMs(path.failures);
-    const giveUp = () => fail(path, `no direct path was found in ${patience / 1000} s`);
+    const giveUp = () => fail(path, `could not connect directly within ${patience / 1000} s`);
     path.state = { name: "building", attempt, cancel: timing.after(patience, giveUp) };
     return attempt;
   } catch {
     permits.pause(tooManyPauseMs);
-    explain(path, "this browser has too many connections open; it tries again in 30 s");
+    explain(path, "this browser has too many connections open; retrying in 30 s");
     wait(path, tooManyPauseMs, again);
     return null;
   }

@@ -77,7 +77,7 @@ test("seat, console and screen at work have no faults", async ({ context }) => {
   await console.getByRole("button", { name: /^Mumbai, primary/ }).click();
   await expect(console.getByRole("region", { name: "What to do to Mumbai" })).toBeVisible();
   expect(await faultsOf(console)).toEqual([]);
-  for (const section of ["Cities", "Network", "Customers", "What happened", "This lab", "How it works"]) {
+  for (const section of ["Cities", "Network", "Traffic", "Timeline", "This lab", "Cluster"]) {
     await openSection(console, section);
     for (const more of await console.locator("summary").all()) await more.click();
     expect(await faultsOf(console), section).toEqual([]);
@@ -86,7 +86,7 @@ test("seat, console and screen at work have no faults", async ({ context }) => {
   // Values side by side on the seat, and the application's rules on the console.
   const rules = [{ key: "cart*", rule: "union" }];
   await command(server, lab, { do: "configure", cluster: { merge: "app", app: { rules } } });
-  await expect(first.page.getByRole("region", { name: "Conflicts to settle" })).toBeVisible();
+  await expect(first.page.getByRole("region", { name: "Conflicts to resolve" })).toBeVisible();
   for (const value of ["204", "305"]) await putUntilOk(first, "room", value);
   await expect(first.page.getByRole("button", { name: "Keep 305 for room" })).toBeVisible();
   expect(await faultsOf(first.page)).toEqual([]);
@@ -140,7 +140,7 @@ test("a student writes, fails and restarts the site with the keyboard alone", as
   await press("Details");
   await expect(page.getByRole("row", { name: /x 42/ })).toBeVisible();
   await press("Crash my city");
-  await press("Start my city again");
+  await press("Restart my city");
   await expect(page.getByRole("row", { name: /x 42/ })).toBeVisible();
 });
 

@@ -92,7 +92,7 @@ test("a primary that closes early is the only one to fail, and projector, phone 
   await expect(headline(projector)).toContainText("3 saved votes are gone.", { timeout: 40_000 });
   await expect(projector.getByText("Mumbai lost 3")).toBeVisible();
   await expect(projector.getByText(/Background traffic lost \d+ write/)).toBeVisible();
-  await expect(headline(back.page)).toHaveText("3 were saved, and then they were lost.");
+  await expect(headline(back.page)).toHaveText("3 votes were saved, then lost.");
   expect((await lessonReport(server, lab)).acts[0]?.result).toMatchObject({
     leaderChanges: 1,
     gone: ["mumbai"],

@@ -6,7 +6,7 @@ import { meshed, openClass, openDetails, run, type Tab, until } from "./tabs";
 
 /** How many deletions a seat says that it remembers. */
 function remembered(page: Page) {
-  return page.getByText("Deletions remembered").locator("xpath=following-sibling::dd");
+  return page.locator("dt", { hasText: "Tombstones" }).locator("xpath=following-sibling::dd");
 }
 
 test("a deletion waits for the site that is away; when it is forgotten in time instead, the value comes back", async ({
@@ -33,7 +33,7 @@ test("a deletion waits for the site that is away; when it is forgotten in time i
 
   const console = await context.newPage();
   await console.goto(lab.consoleUrl);
-  await openSection(console, "How it works");
+  await openSection(console, "Cluster");
   await console.getByText("Advanced settings").click();
   await answer(console, "until every city has seen them", "for a fixed grace period");
   await answer(console, "30 s", "3 s");

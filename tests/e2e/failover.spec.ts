@@ -50,7 +50,7 @@ test("five tabs, the primary's tab is closed, a write succeeds on the new primar
   );
   expect(back.keys).not.toHaveProperty("row");
   await openDetails(reopened);
-  await expect(reopened.page.getByText(/these 2 writes are not in the surviving history/i)).toBeVisible();
+  await expect(reopened.page.getByText(/2 writes are missing from the cluster’s history/i)).toBeVisible();
 });
 
 test("a killed renderer leads to a failover, and the class can write again", async ({
@@ -167,8 +167,8 @@ test("a former primary that wrote alone stays out, until its student gives those
   await command(server, lab, { do: "heal" });
 
   await openDetails(old);
-  const rejoin = old.page.getByRole("button", { name: "Give them up and rejoin" });
-  await expect(old.page.getByText("This write is not in the surviving history")).toBeVisible();
+  const rejoin = old.page.getByRole("button", { name: "Discard writes and rejoin" });
+  await expect(old.page.getByText("1 write is missing from the cluster’s history")).toBeVisible();
   expect((await state(old)).keys).toEqual({ x: "alone" });
   await rejoin.click();
   await until(old, "has given it up", ({ keys, lagOps }) => !("x" in keys) && lagOps === 0);

@@ -110,10 +110,10 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
       await expect(headline(projector)).toContainText("16 votes were cast.");
       await expect(headline(projector)).toContainText(/Last-write-wins (kept|keeps) 5\./);
       await expect(headline(projector)).toContainText("The CRDT kept 16.");
-      await expect(real.page().getByText("last write wins keeps 5 and a CRDT keeps 16")).toBeVisible();
+      await expect(real.page().getByText("last-write-wins keeps 5 and a CRDT keeps 16")).toBeVisible();
       if (rule === "crdt")
         for (const phone of phones) expect((await stateOf(phone)).keys.votes).toBe(12 + 16);
-      else await expect(headline(real.page())).toContainText("were saved, and then they were lost.");
+      else await expect(headline(real.page())).toContainText("were saved, then lost.");
     });
 
   const { acts } = await lessonReport(server, lab);
@@ -187,8 +187,8 @@ test("without a lesson, writes made offline are counted although the page was re
   await vote(online, 1);
   for (const phone of [online, offline]) phone.goOnline();
   expect(await offline.scan(lab.code)).toBe(city);
-  await expect(headline(offline.page())).toHaveText("19 were saved, and then they were lost.");
-  await expect(offline.page().getByText("last write wins counts 2, a CRDT counts 21")).toBeVisible();
+  await expect(headline(offline.page())).toHaveText("19 votes were saved, then lost.");
+  await expect(offline.page().getByText("last-write-wins counts 2 and a CRDT counts 21")).toBeVisible();
   await expect
     .poll(() => readLab(server, lab, "/report"))
     .toMatchObject({

@@ -60,7 +60,7 @@ test("fifty minutes' lesson with five laptops, a phone and bots: from the lobby 
         ),
       );
       await asked.getByRole("button", { name: "Crash it for me instead" }).click();
-      if (i === 0) await asked.getByRole("button", { name: "Start it again" }).click();
+      if (i === 0) await asked.getByRole("button", { name: "Restart my city" }).click();
     }
     await step("Explain");
     // The phone never votes, whatever the world's clients save in its city.
@@ -71,7 +71,7 @@ test("fifty minutes' lesson with five laptops, a phone and bots: from the lobby 
   await pressNext(teacher);
   await expect(now.getByRole("heading")).toHaveText("The lesson is over");
   await expect(wall.getByRole("row")).toHaveCount(1 + acts.length);
-  await seats[0]?.getByRole("link", { name: "What we broke" }).click();
+  await seats[0]?.getByRole("link", { name: "Open the report" }).click();
   await expect(seats[0]?.getByRole("heading", { level: 1 }) ?? headline).toHaveText(/^You lost \d+ votes\./);
   await expect(seats[0]?.getByText("None of your votes was saved.") ?? headline).toBeVisible();
 });

@@ -142,6 +142,6 @@ test("in a cut each phone says what it counts, and a page that was loaded again 
     [other, 3],
   ] as const) {
     await expect(page.getByRole("heading", { level: 1 })).toContainText("You are cut off");
-    await expect(page.getByText(`You count ${count}.`)).toBeVisible();
+    await expect(page.getByText(`Your city’s total: ${count}.`)).toBeVisible();
   }
 });

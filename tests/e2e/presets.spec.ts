@@ -71,12 +71,12 @@ function cityOf(tab: Tab): string {
 async function change({ console, tabs }: Scene, from: string, to: Preset): Promise<void> {
   const before = await Promise.all(tabs.map(state));
   const newest = Math.max(...before.map(({ epoch }) => epoch));
-  await openSection(console, "How it works");
+  await openSection(console, "Cluster");
   await chooseSystem(console, to.title);
   await takeIt(console);
   for (const tab of tabs) {
     await until(tab, `is in a new epoch, of ${to.name}`, ({ epoch }) => epoch > newest);
-    await expect(tab.page.getByText(`The system of this pod: ${presetWords(to.name)}.`)).toBeVisible();
+    await expect(tab.page.getByText(`This cluster models ${presetWords(to.name)}.`)).toBeVisible();
     await expect(tab.page.getByText(`reconfigured: ${presetWords(to.name)}`).first()).toBeVisible();
     const said = new RegExp(
       `^${cityOf(tab)} is .* in epoch (\\d+): Switched from “?${presetWords(from)}”? to “${presetWords(to.name)}”[.:,]`,
@@ -227,7 +227,7 @@ test("keepalived-pair: cut from each other both are primary, and the heal throws
   await command(server, scene.lab, { do: "heal" });
   await until(second, "steps back", ({ role, keys }) => role === "replica" && `only ${first.site}` in keys);
   expect((await state(second)).keys).not.toHaveProperty(`only ${second.site}`);
-  await expect(second.page.getByText(/this write is not in the surviving history/i)).toBeVisible();
+  await expect(second.page.getByText(/1 write is missing from the cluster’s history/i)).toBeVisible();
 });
 
 test("redis-sentinel: monitors in the tabs tell what they believe", async ({ context }) => {
@@ -235,15 +235,15 @@ test("redis-sentinel: monitors in the tabs tell what they believe", async ({ con
   const primary = await agreedPrimary(scene.tabs);
   await command(server, scene.lab, { do: "isolate", site: primary.site });
   const successor = await agreedPrimary(scene.tabs.filter((tab) => tab !== primary));
-  const beliefs = successor.page.getByRole("region", { name: "What this city believes" });
+  const beliefs = successor.page.getByRole("region", { name: "Failure detector" });
   await expect(beliefs).toContainText(`${cityOf(primary)}down`);
-  await expect(beliefs).toContainText(/Its last vote: \w+, epoch/);
+  await expect(beliefs).toContainText(/last voted for \w+, in epoch/);
   // Nothing fences it: cut off with its clients it goes on acknowledging, and says that it is primary.
   expect((await run(primary, "put", "zombie", 1)).status).toBe("ok");
   expect((await state(primary)).primary).toBe(primary.site);
   await command(server, scene.lab, { do: "heal" });
   await until(primary, "is converted", ({ role, keys }) => role === "replica" && !("zombie" in keys));
-  await expect(primary.page.getByText(/not in the surviving history/i)).toBeVisible();
+  await expect(primary.page.getByText(/missing from the cluster’s history/i)).toBeVisible();
 });
 
 test("what a city saved while the others changed system without it is counted as lost", async ({

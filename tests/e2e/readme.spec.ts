@@ -86,7 +86,7 @@ test("the README's first lesson goes as the README says", { tag: "@long" }, asyn
 
   await beginAct("Half the class goes offline");
   await voteUntil(tabs, shows(/Last-write-wins kept/));
-  const hasReceipt = (tab: Page) => tab.getByText(/saved, and then (it was|they were) lost/).isVisible();
+  const hasReceipt = (tab: Page) => tab.getByText(/saved, then lost/).isVisible();
   await expect.poll(async () => Promise.all(tabs.map(hasReceipt))).toContain(true);
 
   await beginAct("with a CRDT");

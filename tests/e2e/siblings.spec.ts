@@ -10,7 +10,7 @@ const areBeside =
     (keys[key] as { siblings?: unknown[] } | null)?.siblings?.length === count;
 
 function conflictsOf(page: Page) {
-  return page.getByRole("region", { name: "Conflicts to settle" });
+  return page.getByRole("region", { name: "Conflicts to resolve" });
 }
 
 test("two sites write one key across a cut: a student keeps one value, another writes the merged one", async ({
@@ -23,11 +23,11 @@ test("two sites write one key across a cut: a student keeps one value, another w
   await openDetails(first, second);
   const console = await context.newPage();
   await console.goto(lab.consoleUrl);
-  await openSection(console, "How it works");
+  await openSection(console, "Cluster");
   await answer(console, "last-write-wins", "keeping siblings for the client");
   await takeIt(console);
   for (const { page } of [first, second])
-    await expect(conflictsOf(page)).toContainText("No key holds several");
+    await expect(conflictsOf(page)).toContainText("No key has conflicting values");
 
   await command(server, lab, { do: "cut", from: first.site, to: second.site });
   for (const [tab, room, cart] of [
@@ -55,16 +55,16 @@ test("two sites write one key across a cut: a student keeps one value, another w
     await expect(conflictsOf(tab.page)).toContainText("whose client had read both values");
   }
 
-  const merged = conflictsOf(second.page).getByRole("region", { name: "Settle cart" });
-  await merged.getByLabel("Or write one value instead of all").fill('["milk", "rice", "tea"]');
-  await merged.getByRole("button", { name: "Settle", exact: true }).click();
+  const merged = conflictsOf(second.page).getByRole("region", { name: "Resolve cart" });
+  await merged.getByLabel("Or enter a new value").fill('["milk", "rice", "tea"]');
+  await merged.getByRole("button", { name: "Resolve", exact: true }).click();
   for (const tab of [first, second])
     await until(
       tab,
       "has the merged cart",
       ({ keys }) => JSON.stringify(keys.cart) === '["milk","rice","tea"]',
     );
-  await expect(conflictsOf(second.page)).toContainText("No key holds several");
+  await expect(conflictsOf(second.page)).toContainText("No key has conflicting values");
 
   // The class writes its own rule, and from now on nobody need be asked about carts.
   await answer(console, "keeping siblings for the client", "application rules");
@@ -103,8 +103,8 @@ test("couchdb: a branch that is not shown is kept, until a student keeps the one
   expect((await run(first, "put", "room", "204")).status).toBe("ok");
   expect((await run(second, "put", "room", "305")).status).toBe("ok");
   await command(server, lab, { do: "heal" });
-  const open = conflictsOf(second.page).getByRole("region", { name: "Settle room" });
-  await expect(open).toContainText("shows one value, and keeps 1 other branch");
+  const open = conflictsOf(second.page).getByRole("region", { name: "Resolve room" });
+  await expect(open).toContainText("has a winning revision and 1 conflicting branch");
   // The class reads it from the projector, without the values.
   const screen = await context.newPage();
   await screen.goto(`${server.origin}/screen/${lab.code}`);
@@ -113,7 +113,7 @@ test("couchdb: a branch that is not shown is kept, until a student keeps the one
   await open.getByRole("button", { name: `Keep ${room} for room` }).click();
   for (const { page } of [first, second]) {
     await expect(conflictsOf(page)).toContainText("which was based on both branches");
-    await expect(conflictsOf(page)).toContainText("No key holds several");
+    await expect(conflictsOf(page)).toContainText("No key has conflicting values");
   }
 });
 
@@ -146,7 +146,7 @@ test("riak: both sides of a cut accept a write by stand-ins, and a student settl
   await conflictsOf(settler.page).getByRole("button", { name: "Keep 305 for room" }).click();
   for (const tab of settlers)
     await until(tab, "has the room that was kept", ({ keys }) => keys.room === "305");
-  await expect(conflictsOf(settler.page)).toContainText("No key holds several");
+  await expect(conflictsOf(settler.page)).toContainText("No key has conflicting values");
 });
 
 /** The tabs that own a key: as many as have it once everything was handed over. */

@@ -82,7 +82,7 @@ async function audit(
     expect(reported?.own, city).toEqual({ saved: saved.length, lost });
     const shown = String(await phone.page().getByRole("heading", { level: 1 }).textContent());
     expect(
-      Number(/^(\d+) were saved/.exec(shown)?.[1] ?? shown.includes("it was lost")),
+      Number(/^(\d+) \w+ were saved/.exec(shown)?.[1] ?? shown.includes("was saved, then lost")),
       `${city}: ${shown}`,
     ).toBe(lost);
   }

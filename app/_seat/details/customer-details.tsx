@@ -19,7 +19,7 @@ export function CustomerDetails({
     <main className={detailsPage}>
       <DetailsHead city={city} mark="customer" onClose={onClose} />
       <DetailsTitle>
-        {servedBy === null ? "Holds nothing" : `Holds nothing, and asks ${nameOf(servedBy)}`}
+        {servedBy === null ? "Client, stores no data" : `Client of ${nameOf(servedBy)}, stores no data`}
       </DetailsTitle>
       <InItsWords view={view} />
       <div className="mt-6 space-y-4 wide:max-w-[35rem]">

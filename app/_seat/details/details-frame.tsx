@@ -55,7 +55,7 @@ export function InItsWords({ view: { ops, podPicture } }: { readonly view: Runni
   if (error === undefined) return null;
   return (
     <p className="mt-2 text-label text-pretty text-muted wide:text-words">
-      To your last write {voice.speaker} says:{" "}
+      For your last write, {voice.speaker} would report:{" "}
       <span translate="no" className="font-medium text-text">
         {error}
       </span>
@@ -71,10 +71,10 @@ export function ClusterLine({ pod }: { readonly pod: SeatPod }) {
   return (
     <p className="py-4 text-words wide:py-0">
       {pod.preset === null ? (
-        `This pod replicates by settings of its own, ${settingWords(pod)}.`
+        <WithTerms text={`This cluster uses custom settings: ${settingWords(pod)}.`} />
       ) : (
         <>
-          The system of this pod:{" "}
+          This cluster models{" "}
           <a
             className="underline underline-offset-4"
             href={`/docs/presets#${pod.preset}`}

@@ -12,7 +12,7 @@ import { operationText } from "../../_kit/format";
 import { Notice } from "../../_kit/notice";
 import { ConflictsCard } from "../../_merge/conflicts-card";
 import { inWords } from "../../_site/in-words";
-import type { NameOf } from "../../_site/names";
+import { type NameOf, primaryTerm } from "../../_site/names";
 import { siteStateIn, siteStateOf } from "../../_site/site-state";
 import { useSettled } from "../past";
 import { DetailsHead, DetailsTitle, detailsPage, InItsWords } from "./details-frame";
@@ -81,32 +81,32 @@ function mayConflict(cluster: Cluster): cluster is Cluster & { readonly merge: M
   return mode === "active-active" ? merge !== "certify" : mode === "quorum" && merge === "siblings";
 }
 
-/** What this city does in its cluster, in one short sentence without a subject. */
-function doingOf({ engine, state }: SiteSeat, nameOf: NameOf): string {
-  if (state === "crashed") return "Is down";
-  if (state === "paused") return "Stands still";
-  if (engine.diverged !== null) return "Has parted from the others";
+/** This city's role in its cluster, as a heading. */
+function doingOf({ engine, state, podPicture }: SiteSeat, nameOf: NameOf): string {
+  if (state === "crashed") return "Down";
+  if (state === "paused") return "Paused";
+  if (engine.diverged !== null) return "Diverged from the cluster";
   const mode = engine.view?.cluster.mode;
   switch (engine.role) {
     case "rebuilding":
-      return "Copies everything anew";
+      return "Replica, rebuilding";
     case "candidate":
-      return "Wants to lead";
+      return "Candidate in an election";
     case "fenced":
-      return "May not lead any more";
+      return "Stopped by fencing";
     case "primary":
-      if (mode === "active-active") return "Writes, like every city";
-      if (mode === "quorum") return "Answers, with the others";
-      return mode === "single" ? "Holds everything" : "Leads";
+      if (mode === "active-active") return "Active-active member";
+      if (mode === "quorum") return "Quorum member";
+      if (mode === "single") return "Single server";
+      return mode === "consensus" ? "Leader" : "Primary";
     case "replica": {
-      if (engine.primary === null) return "Copies, and nobody leads";
-      const leader = nameOf(engine.primary);
-      if (mode === "single") return `Is a customer of ${leader}`;
-      const copies = engine.view !== null && isLearner(engine.site, engine.view) ? "Learns from" : "Copies";
-      if (engine.lagOps === null) return `${copies} ${leader}`;
-      return engine.lagOps === 0
-        ? `${copies} ${leader}, all of it`
-        : `${copies} ${leader}, ${engine.lagOps} behind`;
+      if (engine.primary === null) return `Replica with no ${primaryTerm(podPicture)}`;
+      const primary = nameOf(engine.primary);
+      if (mode === "single") return `Client of ${primary}`;
+      const isNonVoting = engine.view !== null && isLearner(engine.site, engine.view);
+      const role = `${isNonVoting ? "Non-voting replica" : "Replica"} of ${primary}`;
+      if (engine.lagOps === null) return role;
+      return `${role}, ${engine.lagOps} behind`;
     }
   }
 }
@@ -117,7 +117,7 @@ function Notices({ seat, onRejoin }: { readonly seat: SiteSeat; readonly onRejoi
   return (
     <div role="status" className="mt-3 space-y-2 empty:hidden">
       {seat.engine.diverged !== null && (
-        <Notice look="wrong" title={`${seat.city} stays out of replication`}>
+        <Notice look="wrong" title={`${seat.city} has stopped replicating`}>
           <WithTerms text={seat.engine.diverged} /> <Rejoin onRejoin={onRejoin} />
         </Notice>
       )}
@@ -128,8 +128,7 @@ function Notices({ seat, onRejoin }: { readonly seat: SiteSeat; readonly onRejoi
       )}
       {asleep && seat.state === "running" && (
         <Notice title="This page was asleep">
-          The phone or the browser had put it to sleep, so the others counted {seat.city} as asleep. It is
-          catching up.
+          Your device or browser suspended it, so the cluster marked {seat.city} as asleep. It is catching up.
         </Notice>
       )}
       {seat.notices.map((text) => (
@@ -137,7 +136,7 @@ function Notices({ seat, onRejoin }: { readonly seat: SiteSeat; readonly onRejoi
       ))}
       {seat.freshSeat && (
         <Notice title={`This tab has a new city: ${seat.city}`}>
-          The seat in its address is in use in another tab, or has expired.
+          The city in your link is open in another tab, or has expired.
         </Notice>
       )}
     </div>
@@ -155,20 +154,20 @@ function Rejoin({ onRejoin }: { readonly onRejoin: Seat["rejoin"] }) {
   }
   return (
     <>
-      It comes back once somebody gives up the writes that it alone holds.
+      To rejoin, it must discard the writes that no other city has.
       <span className="mt-2 block">
         <Button size="small" disabled={busy} onClick={() => void rejoin()}>
-          Give them up and rejoin
+          Discard writes and rejoin
         </Button>
       </span>
-      {refused !== null && <span className="mt-1 block">Not let in: {refused}</span>}
+      {refused !== null && <span className="mt-1 block">Could not rejoin: {refused}</span>}
     </>
   );
 }
 
 const disks = [
-  { value: "kept", text: "Keep the disk" },
-  { value: "lost", text: "Lose it too" },
+  { value: "kept", text: "Keep disk" },
+  { value: "lost", text: "Lose disk" },
 ] as const;
 
 /** On a phone the switch stays under the thumb, and what lies below it fades away. */
@@ -187,7 +186,7 @@ function CrashRow({ seat, isDown }: { readonly seat: Seat; readonly isDown: bool
       <div className={foot}>
         <button type="button" className={button} disabled={!settled} onClick={() => void seat.restart()}>
           <RotateCcw aria-hidden="true" className="size-5.5" />
-          Start my city again
+          Restart my city
         </button>
       </div>
     );
@@ -198,7 +197,7 @@ function CrashRow({ seat, isDown }: { readonly seat: Seat; readonly isDown: bool
         <Choice
           hideLabel
           size="thumb"
-          label="What happens to its disk"
+          label="What happens to the disk in a crash"
           options={disks}
           value={disk}
           onChange={setDisk}
@@ -231,16 +230,16 @@ function Discarded({
   return (
     <details className="min-w-0 border-y border-line py-2">
       <summary className="cursor-pointer text-words font-semibold tracking-[-0.01em]">
-        {isOne ? "This write is" : `These ${writes.length} writes are`} not in the surviving history
+        {isOne ? "1 write is" : `${writes.length} writes are`} missing from the cluster’s history
       </summary>
       <p className="my-2 text-label text-muted">
-        The others go on without {isOne ? "it" : "them"}.{" "}
+        The cluster carried on without {isOne ? "it" : "them"}.{" "}
         {view.engine.diverged === null
-          ? "This city has taken over what they have."
-          : `This city still holds ${isOne ? "it" : "them"}, and shows that to nobody.`}{" "}
+          ? "This city has rolled back to match it."
+          : `This city still holds ${isOne ? "it" : "them"}, but no client can read that data.`}{" "}
         {acknowledged === 0
-          ? "It is not known that anybody was told they were saved."
-          : `${acknowledged} had been acknowledged: somebody was told “saved” for a write that is gone.`}
+          ? "There is no record of an acknowledgement."
+          : `${acknowledged} had been acknowledged, so a client lost data that it believed was saved.`}
       </p>
       <ul className="mb-3 max-h-64 overflow-y-auto">
         {writes.map((write) => (
@@ -250,7 +249,7 @@ function Discarded({
             </p>
             <p className="text-caption text-muted">
               {inWords(write.opId, nameOf)}, position {write.position.epoch}:{write.position.lsn},{" "}
-              {write.acknowledged ? "acknowledged" : "not known to have been acknowledged"}.{" "}
+              {write.acknowledged ? "acknowledged" : "no acknowledgement recorded"}.{" "}
               {inWords(write.why, nameOf)}
             </p>
           </li>
@@ -260,10 +259,10 @@ function Discarded({
         <Button
           onClick={() => download(`faultline-${view.site}-discarded.json`, JSON.stringify(writes, null, 2))}
         >
-          Download {isOne ? "it" : "them"}
+          Download
         </Button>
         <Button tone="strong" onClick={seat.dismissDiscarded}>
-          I have seen {isOne ? "it" : "them"}
+          Dismiss
         </Button>
       </div>
     </details>

@@ -82,7 +82,7 @@ export function Dial({
           <LineKey /> direct
         </span>
         <span>
-          <LineKey dashes="5 3" /> through the lab
+          <LineKey dashes="5 3" /> relayed
         </span>
         {left > 0 && <span className="hidden wide:inline">and {left} more</span>}
       </p>
@@ -161,5 +161,5 @@ function aloud(points: readonly DialPoint[]): string {
       ? `${name} ${Math.round(link.rttMs ?? 0)} ms, ${viaWords[link.via]}`
       : `${name} ${link.status}`,
   );
-  return `Round trip to each city: ${each.join("; ") || "nobody else is here yet"}.`;
+  return `Round-trip time to each city: ${each.join("; ") || "no other city has joined yet"}.`;
 }

@@ -35,11 +35,11 @@ export function Further({
   return (
     <div className="mt-8 grid items-start gap-x-12 wide:mt-10 wide:grid-cols-2 wide:gap-y-8">
       <div className="min-w-0 wide:space-y-8">
-        <FoldedSection title="By hand">
+        <FoldedSection title="Run an operation">
           <OperationForm onRun={(op) => void seat.run(op)} knownKeys={Object.keys(engine.keys)} />
           <OperationResult line={view.ops[0]} nameOf={nameOf} />
           <p className="mt-3 text-label text-muted">
-            The same from a program:{" "}
+            To run operations from a script, use{" "}
             <a
               className="underline underline-offset-4"
               translate="no"
@@ -52,7 +52,7 @@ export function Further({
           </p>
         </FoldedSection>
         <OperationLog ops={view.ops} nameOf={nameOf} />
-        <FoldedSection title="What happened here">
+        <FoldedSection title="Event log">
           <Feed events={view.story} nameOf={nameOf} />
         </FoldedSection>
       </div>
@@ -79,14 +79,17 @@ function Facts({ view, nameOf }: { readonly view: SiteSeat; readonly nameOf: Nam
   const facts: readonly (readonly [string, string])[] = [
     ["Role", view.state === "crashed" ? "down" : engine.role],
     ["Epoch", String(engine.epoch)],
-    ["End of log", `${engine.position.epoch}:${engine.position.lsn}`],
-    ["Primary", engine.primary === null ? "none" : nameOf(engine.primary)],
-    ["Operations open", String(engine.pendingOps)],
-    ["Clock", clockWords(clock)],
-    ["Deletions remembered", String(engine.tombstones)],
+    ["Log position", `${engine.position.epoch}:${engine.position.lsn}`],
+    [
+      engine.view?.cluster.mode === "consensus" ? "Leader" : "Primary",
+      engine.primary === null ? "none" : nameOf(engine.primary),
+    ],
+    ["Pending operations", String(engine.pendingOps)],
+    ["Clock skew", clockWords(clock)],
+    ["Tombstones", String(engine.tombstones)],
   ];
   return (
-    <FoldedSection title="In numbers">
+    <FoldedSection title="Status">
       <dl className="grid grid-cols-2 gap-x-6 gap-y-2 text-label sm:grid-cols-4">
         {facts.map(([name, value]) => (
           <div key={name} className="min-w-0">
@@ -120,9 +123,9 @@ function clockWords({ errMs, skewMs }: SiteSeat["clock"]): string {
 /** Every path from this site to another, and which way its messages go. */
 function Links({ links, nameOf }: { readonly links: readonly LinkInfo[]; readonly nameOf: NameOf }) {
   return (
-    <FoldedSection title="Links">
+    <FoldedSection title="Network links">
       {links.length === 0 ? (
-        <p className="text-muted">No other site is here yet.</p>
+        <p className="text-muted">No other city has joined yet.</p>
       ) : (
         <ul className="text-note">
           {links.map((link) => (
@@ -148,15 +151,15 @@ type Beliefs = NonNullable<EngineSnapshot["monitor"]>;
 
 const opinionWords = {
   up: "up",
-  down: "down, I think",
-  "agreed-down": "down, we agree",
+  down: "suspected down",
+  "agreed-down": "agreed down",
 } as const;
 
 /** What this city believes of the others, where the sites watch each other or decide among themselves. */
 function Monitor({ monitor, nameOf }: { readonly monitor: Beliefs; readonly nameOf: NameOf }) {
   const { vote, tilted, opinions, doing } = monitor;
   return (
-    <FoldedSection title="What this city believes">
+    <FoldedSection title="Failure detector">
       <ul className="text-note">
         {opinions.map(({ site, state, silentMs }) => (
           <li key={site} className="flex items-baseline gap-2 border-t border-line py-1.5 first:border-t-0">
@@ -169,9 +172,9 @@ function Monitor({ monitor, nameOf }: { readonly monitor: Beliefs; readonly name
         ))}
       </ul>
       <p className="mt-2 text-caption text-muted">
-        Since each was last heard.
-        {vote !== null && ` Its last vote: ${nameOf(vote.leader)}, epoch ${vote.epoch}.`}
-        {tilted && " Its own clock stood still, so it does not trust itself for a while."}
+        <WithTerms text="Times are since each city’s last heartbeat." />
+        {vote !== null && ` This city last voted for ${nameOf(vote.leader)}, in epoch ${vote.epoch}.`}
+        {tilted && " This city’s clock stalled, so it is ignoring its own timeouts for a while."}
       </p>
       {doing !== null && <p className="mt-2 text-note">{doing}</p>}
     </FoldedSection>

@@ -23,9 +23,9 @@ export function KeysTable({
   const shown = all.slice(0, isOpen ? most : first);
   return (
     <Section plain title="Keys" aside={all.length > first ? `${all.length} keys` : "written by"}>
-      {all.length === 0 && <p className="text-muted">{"This city holds nothing yet."}</p>}
+      {all.length === 0 && <p className="text-muted">This city has no data yet.</p>}
       <table
-        aria-label="Key, value, and whose write it is"
+        aria-label="Keys, values and their writers"
         className="w-full table-fixed text-left text-base wide:text-[1.125rem]"
       >
         <tbody>

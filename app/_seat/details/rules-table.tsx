@@ -64,7 +64,7 @@ export function RulesTable({
             >
               {keys.slice(0, 500).map((name) => (
                 <option translate="no" key={name} value={name}>
-                  {differing.includes(name) ? `${name} (they differ)` : name}
+                  {differing.includes(name) ? `${name} (results differ)` : name}
                 </option>
               ))}
             </select>
@@ -79,8 +79,8 @@ export function RulesTable({
         <p className="flex flex-wrap items-center gap-x-5 gap-y-1 pt-1 text-label text-muted">
           {barsOf(merges, key, merges.crdt?.[key] ?? null).length > 1 && (
             <>
-              <BarKey className="bg-sand-vote">kept by last write wins</BarKey>
-              <BarKey className="bg-ice-cliff">lost by it</BarKey>
+              <BarKey className="bg-sand-vote">kept by last-write-wins</BarKey>
+              <BarKey className="bg-ice-cliff">lost by last-write-wins</BarKey>
             </>
           )}
           {!isOpen && (
@@ -167,8 +167,8 @@ function RuleRow({
           <p>
             <WithTerms text={`${ruleFacts[rule].name}. ${ruleFacts[rule].how}`} />{" "}
             {lost.length === 0
-              ? "Nothing was lost here."
-              : `${lost.length} lost without anybody deciding it.`}
+              ? "No writes were lost under this rule."
+              : `${lost.length} ${lost.length === 1 ? "write was" : "writes were"} silently overwritten.`}
           </p>
           <ReceiptList receipts={[...lost, ...merged]} nameOf={nameOf} />
         </div>
@@ -179,9 +179,9 @@ function RuleRow({
 
 const shortNames: Partial<Readonly<Record<MergeRule, string>>> = {
   "lww-hlc": "Hybrid clock",
-  "siblings-vv": "One vector",
+  "siblings-vv": "Version vector",
   crdt: "CRDT",
-  app: "Own rules",
+  app: "Custom merge",
 };
 
 type Bar = { readonly share: number; readonly isLater: boolean; readonly apart: boolean };

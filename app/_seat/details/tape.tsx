@@ -30,8 +30,8 @@ export function Tape({
   return (
     <Section
       plain
-      title="Log"
-      aside={`${lsn.toLocaleString("en")} of ${all.toLocaleString("en")} are here. Clock ± ${Math.max(1, Math.round(clockErrMs))} ms`}
+      title="Replication log"
+      aside={`${lsn.toLocaleString("en")} of ${all.toLocaleString("en")} entries. Clock ± ${Math.max(1, Math.round(clockErrMs))} ms`}
     >
       <div ref={box} className="min-h-12">
         {tape.cells.length > 0 && (
@@ -68,7 +68,7 @@ function Cells({
       height={height}
       viewBox={`0 -24 ${width} ${height}`}
       role="img"
-      aria-label={`The end of the log, ${reign(now)}. ${missing} are not here yet. ${lost > 0 ? `${lostWords}.` : ""}`}
+      aria-label={`Latest log entries, ${reign(now)}. ${missing} not yet replicated to this city. ${lost > 0 ? `${lostWords}.` : ""}`}
       className="block overflow-visible"
     >
       {cells.map(({ lsn, state }, i) =>

@@ -3,7 +3,7 @@ import { textWidth } from "../../_map/names";
 /** When one write was made, on a line of time. */
 type Moment = {
   readonly who: string;
-  /** What it is, below the name: "lost", "really", "as it said". */
+  /** What it is, below the name: "lost", "real time", "timestamp". */
   readonly what: string;
   readonly atMs: number;
   readonly hollow?: boolean;

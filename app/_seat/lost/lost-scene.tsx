@@ -55,8 +55,8 @@ export function LostScene({
       top={
         <Headline className="mt-[min(1.875rem,3.4dvh)]">
           {count === 1
-            ? `${watches ? "Your city’s write" : nameOfWrite(newest.what, view.act?.task ?? null)} was saved, and then it was lost.`
-            : `${count} were saved, and then they were lost.`}
+            ? `${watches ? "Your city’s write" : nameOfWrite(newest.what, view.act?.task ?? null)} was saved, then lost.`
+            : `${counted(count, unitOfTask(view.act?.task.do))} were saved, then lost.`}
         </Headline>
       }
       middle={
@@ -74,7 +74,7 @@ export function LostScene({
       footer={footer}
     >
       <DoButton size="plain" disabled={!settled} onClick={canCompare ? onCompare : onGoOn}>
-        {canCompare ? "See what a CRDT keeps" : "Go on"}
+        {canCompare ? "See what a CRDT keeps" : "Continue"}
       </DoButton>
     </Frame>
   );

@@ -28,19 +28,20 @@ export function whyLost(
       const leader = who(why.leader);
       const by = why.by ?? (now === why.leader ? null : now);
       const next = by === null ? null : nameOf(by);
-      const then = by === null ? "The others go on" : by === me ? "You lead now" : `${next} leads now`;
+      const then =
+        by === null ? "The cluster carried on" : `In the failover, ${by === me ? "you" : next} took over`;
       const [title, had, said] =
         why.copies === undefined
-          ? ["had not copied it", `${leader} alone had it`, "before another city had it"]
+          ? ["had not replicated it", `${leader} had the only copy`, "before any replica had it"]
           : [
-              "made too few copies",
+              "reached too few replicas",
               `Only ${why.copies + 1} cities had it`,
-              `and it reached only ${why.copies === 1 ? "one other city" : `${why.copies} other cities`}`,
+              `but it reached only ${why.copies === 1 ? "one replica" : `${why.copies} replicas`}`,
             ];
       return {
         title: `${leader} ${title}`,
-        picture: <LogPicture old={leader} next={next} aloud={`${had}. ${then}, without it.`} />,
-        text: `${leader} said “saved” ${said}. ${then}, without it.`,
+        picture: <LogPicture old={leader} next={next} aloud={`${had}. ${then} without it.`} />,
+        text: `${leader} acknowledged your write ${said}. ${then} without it.`,
       };
     }
     case "overwritten":
@@ -54,10 +55,10 @@ export function whyLost(
           <SidesPicture
             lost={{ side: "your side", who: "You" }}
             kept={{ side: why.side, who: by }}
-            aloud={`Both sides saved writes. ${why.side}'s are kept, yours are lost.`}
+            aloud={`Both sides accepted writes. Those from ${sideInside(why.side)} were kept, and yours were lost.`}
           />
         ),
-        text: `Both sides said “saved”. Last write wins kept what ${sideInside(why.side)} had.`,
+        text: `Both sides of the partition accepted writes. Last-write-wins kept the version from ${sideInside(why.side)}.`,
       };
     }
     case "rule":
@@ -71,8 +72,8 @@ export function whyLost(
     case "disk-lost":
       return {
         title: `${who(why.site)} lost ${why.site === me ? "your" : "its"} disk`,
-        picture: <DiskPicture owner={who(why.site)} aloud="It was on a disk that is gone." />,
-        text: `It was saved by ${savedBy === me ? "you" : nameOf(savedBy)}, and ${why.copies === undefined ? "no other disk had it" : "its copies are gone too"}.`,
+        picture: <DiskPicture owner={who(why.site)} aloud="Your write was on a disk that was lost." />,
+        text: `It was saved by ${savedBy === me ? "you" : nameOf(savedBy)}, and ${why.copies === undefined ? "no replica had it" : "the copies on its replicas were lost too"}.`,
       };
     default:
       return unreachable(why);
@@ -82,9 +83,9 @@ export function whyLost(
 /** Of two concurrent writes the merge rule kept the other one, and not because of a clock. */
 function oneOfTwo(by: string): Why {
   return {
-    title: `${by}’s was kept`,
-    picture: <PlacePicture by={by} aloud={`You and ${by} wrote in one place. ${by}’s is there.`} />,
-    text: "Neither of you had seen the other’s, and there was room for one.",
+    title: `${by}’s write was kept`,
+    picture: <PlacePicture by={by} aloud={`You and ${by} wrote to the same key. ${by}’s write was kept.`} />,
+    text: "These were concurrent writes: neither had seen the other. The merge rule kept only one.",
   };
 }
 
@@ -102,10 +103,10 @@ function overwritten({ mineMs, theirsMs, aheadMs }: Overwritten, by: string): Wh
         <ClockPicture
           moments={[lost, { who: by, what: "kept", atMs: Math.max(theirsMs, mineMs) }]}
           ahead={null}
-          aloud={`You wrote, and ${by} wrote ${apart} apart from you.`}
+          aloud={`You and ${by} wrote ${apart} apart.`}
         />
       ),
-      text: `${by} had not seen yours. Last write wins kept ${isAtOnce ? "one of the two" : "the later one"}.`,
+      text: `${by} had not seen your write. Last-write-wins kept ${isAtOnce ? "one of the two" : "the later one"}.`,
     };
   }
   const fast = seconds(aheadMs).replace(".0 s", " s");
@@ -114,15 +115,15 @@ function overwritten({ mineMs, theirsMs, aheadMs }: Overwritten, by: string): Wh
     picture: (
       <ClockPicture
         moments={[
-          { who: by, what: "really", atMs: theirsMs, hollow: true },
+          { who: by, what: "real time", atMs: theirsMs, hollow: true },
           lost,
-          { who: by, what: "as it said", atMs: theirsMs + aheadMs },
+          { who: by, what: "timestamp", atMs: theirsMs + aheadMs },
         ]}
         ahead={`+${fast}`}
         aloud={`${by} wrote before you. Its clock is ${fast} ahead of yours, so its write looked newer.`}
       />
     ),
-    text: "Its older write looked newer than yours, so last write wins kept it.",
+    text: "Clock skew made its older write look newer than yours, so last-write-wins kept it.",
   };
 }
 
@@ -150,7 +151,7 @@ function LogPicture({
       <text x={cell(6) + 4} y="45" fontSize="17" className="fill-text font-semibold">
         yours
       </text>
-      <path d="M171 62v76" className="stroke-text" strokeWidth="2.5" />
+      <path d="M171 62v54" className="stroke-text" strokeWidth="2.5" />
       {[0, 1, 2, 3, 4].map((i) => (
         <rect key={i} x={cell(i)} y="84" width="28" height="28" rx="5" className="fill-replica opacity-45" />
       ))}
@@ -158,8 +159,8 @@ function LogPicture({
         [5, 6, 7].map((i) => (
           <rect key={i} x={cell(i) + 4} y="84" width="28" height="28" rx="5" className="fill-replica" />
         ))}
-      <text x="180" y="136" fontSize="17" className="fill-text font-semibold">
-        {next === null ? "the others" : `${next} leads`}
+      <text x="306" y="136" textAnchor="end" fontSize="17" className="fill-text font-semibold">
+        {next === null ? "replicas" : `${next} took over`}
       </text>
     </svg>
   );
@@ -256,7 +257,7 @@ function DiskPicture({ owner, aloud }: { readonly owner: string; readonly aloud:
           {owner}
         </text>
         <text x="122" y="119">
-          the others
+          other cities
         </text>
       </g>
     </svg>

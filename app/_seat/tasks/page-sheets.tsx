@@ -21,19 +21,17 @@ export function PageSheets({ lines, ...writers }: { readonly lines: readonly Lin
   return (
     <div className="hidden gap-5 py-6 pr-7 wide:absolute wide:inset-y-0 wide:right-0 wide:left-100 wide:grid wide:grid-cols-2">
       <Sheet
-        name="Merged, by a CRDT"
-        verdict={lines.length === 1 ? "The line is here" : `All ${lines.length} lines are here`}
+        name="Merged by a CRDT"
+        verdict={lines.length === 1 ? "1 line kept" : `All ${lines.length} lines kept`}
         lines={lines.map((line) => ({ ...line, isLost: false }))}
-        foot={lost === 0 ? null : "Two pages were put together."}
+        foot={lost === 0 ? null : "Both versions of the page were merged."}
         {...writers}
       />
       <Sheet
-        name="Last write wins"
-        verdict={
-          lost === 0 ? "So are they here" : `${lost} of ${lines.length} ${lost === 1 ? "is" : "are"} lost`
-        }
+        name="Last-write-wins"
+        verdict={lost === 0 ? "No lines lost" : `${lost} of ${lines.length} lost`}
         lines={lines}
-        foot={later && `${later}’s page was the later one.`}
+        foot={later && `${later}’s version had the later timestamp.`}
         {...writers}
       />
     </div>
@@ -137,7 +135,7 @@ export function PageSheet({
       >
         <h2 className="font-[650] tracking-[-0.02em]">
           {here} {here === 1 ? "line" : "lines"}
-          {lost > 0 && <span className="font-normal">, {lost} lost under last write wins</span>}
+          {lost > 0 && <span className="font-normal">, {lost} lost under last-write-wins</span>}
           {here < lines.length && (
             <span className="font-normal">, and {lines.length - here} of yours missing</span>
           )}
@@ -163,7 +161,7 @@ export function PageSheet({
                   <small
                     className={cx("ml-auto shrink-0 text-label", isAwaited ? "font-medium" : "text-muted")}
                   >
-                    {isAwaited ? "not here yet" : nameOf(by)}
+                    {isAwaited ? "not replicated yet" : nameOf(by)}
                   </small>
                 )}
               </li>

@@ -41,8 +41,8 @@ export function TaskControl({
       return (
         <WriteBox
           label="Your line"
-          placeholder="A line of yours"
-          button={view.part === "site" && view.engine.merges.lww !== undefined ? "Write on both" : "Write"}
+          placeholder="Type a line"
+          button={view.part === "site" && view.engine.merges.lww !== undefined ? "Write to both" : "Write"}
           onWrite={(line) => onDo({ do: "write", line })}
         />
       );
@@ -106,7 +106,7 @@ export function KeyBox({ onRun }: { readonly onRun: (op: Operation) => void }) {
         />
         <input
           aria-label="Value"
-          placeholder="a value"
+          placeholder="Value"
           autoComplete="off"
           enterKeyHint="send"
           value={value}

@@ -19,10 +19,10 @@ type TaskParts = { readonly say: string | null; readonly middle?: ReactNode; rea
 function bookWords(view: RunningSeat, key: string): string {
   const owners = places.map((place) => bookedBy(view, `${key}-${place}`));
   const mine = owners.filter((owner) => owner === view.site).length;
-  if (owners.includes(null)) return mine === 0 ? "Tap a free one. Be quick." : "There is still room.";
+  if (owners.includes(null)) return mine === 0 ? "Tap a free seat. Be quick." : "Some seats are still free.";
   return mine === 0
-    ? "All are taken. You were too late."
-    : `All are taken, ${countWord(mine).toLowerCase()} of them by you.`;
+    ? "All seats are taken. You were too late."
+    : `All seats are taken, ${countWord(mine).toLowerCase()} of them by you.`;
 }
 
 /** For a customer, whose city has no copy: how many cities keep the data. */
@@ -30,8 +30,8 @@ function customerWords({ podPicture }: RunningSeat, nameOf: NameOf): string {
   const [first, ...others] = podPicture?.view.members ?? [];
   if (first === undefined) return "Vote as often as you like.";
   const keepers =
-    others.length === 0 ? `${nameOf(first)} keeps` : `${countWord(others.length + 1)} other cities keep`;
-  return `${keepers} the votes. You are a customer.`;
+    others.length === 0 ? `${nameOf(first)} stores` : `${countWord(others.length + 1)} other cities store`;
+  return `${keepers} the votes. You are a client.`;
 }
 
 /** Where a few cities decide for all, each is told whether it is one of them. */
@@ -39,15 +39,15 @@ function whoDecides({ podPicture, site }: RunningSeat): string {
   if (podPicture === null) return "";
   const voters = votersOf(podPicture.view);
   if (voters.length === podPicture.view.members.length) return "";
-  const few = countWord(voters.length);
+  const few = countWord(voters.length).toLowerCase();
   return voters.includes(site)
-    ? `${few} cities decide, and you are one. `
-    : `${few} other cities decide. You learn from them. `;
+    ? `You are one of ${few} voting members. `
+    : `You are a learner: you replicate from the ${few} voting members. `;
 }
 
 /** The total of the votes in this city's own copy; null where it has none. */
 export function totalWords(value: Json): string | null {
-  return typeof value === "number" ? `You count ${value}.` : null;
+  return typeof value === "number" ? `Your city’s total: ${value}.` : null;
 }
 
 export function taskParts(
@@ -70,7 +70,7 @@ export function taskParts(
     case "book":
       return { say: bookWords(view, task.key) };
     case "cart":
-      return { say: "Put in what you need. Take out what you do not." };
+      return { say: "Tap an item to add or remove it." };
     case "write": {
       const both = linesUnderBoth(view, task.key);
       const shown = inOrder(both ?? [...linesOfOthers(view, task.key), ...linesOf(value)]);

@@ -54,5 +54,5 @@ function readAnswer(body: unknown): Result<ClaimReply, ApiError> {
   if (seat.success) return ok(seat.data);
   const refusal = errorBodySchema.safeParse(body);
   if (refusal.success) return err(refusal.data.error);
-  return err({ code: "UNAVAILABLE", message: "The lab server gave an answer that this page does not know." });
+  return err({ code: "UNAVAILABLE", message: "The lab server sent an unexpected response." });
 }

@@ -221,13 +221,14 @@ async function load(db: IDBPDatabase<JournalDb>): Promise<JournalContents> {
   await tx.done;
   return {
     records: [],
-    lost: "This site's journal cannot be read. It is kept aside, and the site starts with an empty disk.",
+    lost: "This city's stored data cannot be read. It is kept aside, and the city starts with an empty disk.",
   };
 }
 
 function failureOf(thrown: unknown): JournalFailure {
   const name = thrown instanceof DOMException || thrown instanceof Error ? thrown.name : "";
-  if (name === "ConstraintError") return { code: "TAKEN", message: "Another tab runs this site now." };
+  if (name === "ConstraintError")
+    return { code: "TAKEN", message: "This city is now running in another tab." };
   if (name === "QuotaExceededError")
     return { code: "FULL", message: "The browser's storage for this page is full." };
   return { code: "BROKEN", message: `The browser's storage failed (${name || String(thrown)}).` };
@@ -240,7 +241,7 @@ export type JournalOpener = {
   readonly wipe: () => Promise<void>;
 };
 
-const unreadable = "This site's journal cannot be read, so it starts with an empty disk.";
+const unreadable = "This city's stored data cannot be read, so it starts with an empty disk.";
 /** Some private modes neither open a database nor refuse to. Where a disk is known to be, it is waited for. */
 const openMs = 3_000;
 const openKnownMs = 60_000;
@@ -258,7 +259,7 @@ export function createJournalOpener(
         return degrading(journal, () => eraseJournal(seatId), notice);
       } catch {
         notice(
-          "This browser offers no storage here (a private window?): this site's data is lost when its tab closes.",
+          "Browser storage is unavailable, perhaps because this is a private window. Closing this tab will lose the city's data.",
         );
         return { ...memory, close: () => {} };
       }
@@ -291,7 +292,9 @@ function degrading(journal: Journal, erase: () => Promise<void>, notice: (text: 
       const written = await journal.write(changes);
       if (written.ok || written.error.code === "TAKEN" || closed) return written;
       failed = true;
-      notice(`${written.error.message} This site goes on without a disk: closing its tab loses its data.`);
+      notice(
+        `${written.error.message} This city is running without a disk, so closing the tab will lose its data.`,
+      );
       journal.close();
       await erase().catch(() => {});
       return ok(null);

@@ -93,7 +93,7 @@ export function createSeatAtWork(
     async perform(deed) {
       const task = face.view()?.act?.task;
       if (task === undefined)
-        return { ...unserved("fail", "BAD_OPERATION", "There is nothing to do now."), tookMs: 0 };
+        return { ...unserved("fail", "BAD_OPERATION", "There is no task right now."), tookMs: 0 };
       return here.operations.run(operationOf(deed, task.key, claim.site));
     },
     async answer(index) {
@@ -125,7 +125,7 @@ export function createSeatAtWork(
     restart: async () => here.site?.orders.restart(),
     rejoin: async () => {
       const decided = await connection.rejoin();
-      return decided === null ? "The lab server does not answer." : decided.refused;
+      return decided === null ? "The lab server is not responding." : decided.refused;
     },
     dismissDiscarded: () => here.site?.process()?.running()?.runtime.dismissDiscarded(),
     openPage: () => face.editable()?.open(),

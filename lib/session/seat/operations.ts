@@ -62,7 +62,7 @@ export function createSeatOperations(options: {
       const outside = options.runOutside(admitted.value);
       if (outside !== null) {
         const answer = await outside({ opId, session, op: admitted.value });
-        return answer ?? unserved("unknown", "TIMEOUT", "The lab server did not answer.");
+        return answer ?? unserved("unknown", "TIMEOUT", "The lab server did not respond.");
       }
       const token = { ...tokens.of(session, admitted.value.key), ...(context && { context }) };
       const answer = await ask({ opId, session, op: admitted.value, deadlineMs, token });

@@ -154,7 +154,7 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
   };
 }
 
-const notJoined = { ...unserved("fail", "SITE_DOWN", "This tab has no site."), tookMs: 0 };
+const notJoined = { ...unserved("fail", "SITE_DOWN", "This tab has not joined a lab."), tookMs: 0 };
 
 type PageEvents = {
   readonly onHide: () => void;

@@ -126,7 +126,7 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
       options.onOver("superseded");
       return;
     }
-    news.notice(`This site stopped by itself: ${reasonOf(why)}`);
+    news.notice(`This city stopped unexpectedly: ${reasonOf(why)}`);
   }
 
   return {

@@ -31,7 +31,7 @@ export function seatViewOf(parts: SeatViewParts): RunningSeat | null {
   const facts = factsOf(parts);
   const cannotAsk = facts.server === "away" ? "The lab server is unreachable." : null;
   if (here.place.part === "waiting") {
-    return { ...facts, part: "waiting", pod: null, cannotWrite: "The first act has not begun." };
+    return { ...facts, part: "waiting", pod: null, cannotWrite: "The first act has not started yet." };
   }
   if (here.site === null || here.place.part === "customer") {
     const servedBy = cityIn(picture, claim)?.servedBy ?? null;
@@ -94,7 +94,7 @@ export function whyNoWrite(
   const state = stateOf(host);
   if (state === "crashed") return "This site is down.";
   if (news.isFrozen()) return errorCodes.FROZEN;
-  if (state === "paused") return "This site is paused: it handles nothing until it is resumed.";
+  if (state === "paused") return "This site is paused, so it cannot handle requests.";
   if (engine !== null && news.shown().server === "away") return `${engine} The lab server is unreachable.`;
   return engine;
 }

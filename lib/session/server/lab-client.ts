@@ -37,7 +37,10 @@ const commandDoneSchema = z.discriminatedUnion("ok", [
   }),
   z.object({ ok: z.literal(false), error: apiErrorSchema }),
 ]);
-const away: ApiError = { code: "UNAVAILABLE", message: "The lab server is away; nothing was done." };
+const away: ApiError = {
+  code: "UNAVAILABLE",
+  message: "The lab server is unreachable, so the command was not run.",
+};
 
 /** What the console (with the lab's key) or the screen (without) holds of a lab. Create one per page. */
 export function createLabClient(options: { readonly code: string; readonly key?: string }): LabClient {
@@ -100,7 +103,8 @@ export function createLabClient(options: { readonly code: string; readonly key?:
         .emitWithAck("command", body)
         .catch(() => err(away));
       const done = commandDoneSchema.safeParse(answer);
-      if (!done.success) return err({ code: "UNAVAILABLE", message: "The server's answer makes no sense." });
+      if (!done.success)
+        return err({ code: "UNAVAILABLE", message: "The lab server sent an unexpected response." });
       if (!done.data.ok) return err(done.data.error);
       const { outcome, ...rest } = done.data.value;
       return { ok: true, ...rest, ...(outcome === undefined ? {} : { outcome }) };

@@ -73,7 +73,7 @@ test("a pair works over the relay at once and upgrades under load without losing
   introduce(a, b);
   await until("the relay carries it", () => statusAt(a) === "up" && statusAt(b) === "up");
   expect([viaAt(a), viaAt(b)]).toEqual(["relay", "relay"]);
-  expect(reasonAt(a)).toBe("a direct path is being tried");
+  expect(reasonAt(a)).toBe("trying to connect directly");
   page.wires.signals = true;
   let sent = 0;
   for (; !(isDirect(a) && isDirect(b)) || sent < 200; sent += 1) {
@@ -146,7 +146,7 @@ test("where no signal ever gets through, the link says why, and stays on the rel
   const a = join(page, lima);
   const b = join(page, pune);
   introduce(a, b);
-  await until("it has given up", () => reasonAt(a) === "no direct path was found in 4 s");
+  await until("it has given up", () => reasonAt(a) === "could not connect directly within 4 s");
   a.mesh.send(pune, "stream", "engine", text("round the other way"));
   await until("the relay carries", () => words(b).length === 1);
   expect(page.connections.length).toBeLessThan(4);

@@ -80,7 +80,7 @@ test.each([0, 250, 500, 750])(
     a.send("replication", "engine", say("a write"));
     timing.advance(1_100);
     expect(arrived.toSorted()).toEqual(["a copy", "a write"]);
-    expect(a.path()).toMatchObject({ via: "relay", relayReason: "the direct path says nothing" });
+    expect(a.path()).toMatchObject({ via: "relay", relayReason: "the direct connection is not responding" });
     network.blocksUdp = false;
     timing.advance(1_100);
     expect(a.path().via).toBe("direct");

@@ -133,7 +133,7 @@ test("an attempt has 4 s to open, the next 8, then 16; pauses double from 250 ms
   expect(patience.slice(0, 5)).toEqual([4_000, 8_000, 16_000, 16_000, 16_000]);
   const pauses = ended.slice(1).map(({ bornAt }, i) => bornAt - must(ended[i], "the one before").diedAt);
   expect(pauses.slice(0, 10)).toEqual([250, 500, 1_000, 2_000, 4_000, 8_000, 8_000, 8_000, 30_000, 30_000]);
-  expect(path.reason()).toBe("no direct path was found in 16 s");
+  expect(path.reason()).toBe("could not connect directly within 16 s");
   expect(made.filter(({ isClosed }) => !isClosed()).length).toBeLessThanOrEqual(1);
 });
 
@@ -189,7 +189,7 @@ test("a browser that refuses another connection is left alone for 30 s", () => {
   const { path, timing, made, browser } = openPath(true);
   browser.refuses = true;
   path.start();
-  expect(path.reason()).toBe("this browser has too many connections open; it tries again in 30 s");
+  expect(path.reason()).toBe("this browser has too many connections open; retrying in 30 s");
   browser.refuses = false;
   timing.advance(29_900);
   expect(made).toHaveLength(0);

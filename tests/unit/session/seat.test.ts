@@ -269,7 +269,7 @@ test("a browser without storage runs a site all the same and says what that mean
   });
   const lab = await rig.createLab({ sites: 1 });
   const page = await rig.openSeat(`${rig.origin}/lab/${lab.code}#private`);
-  expect((await viewOf(page)).notices.join()).toMatch(/no storage/);
+  expect((await viewOf(page)).notices.join()).toMatch(/storage is unavailable/);
   await expect.poll(async () => (await put(page, "x", "A")).status).toBe("ok");
 });
 

@@ -5,9 +5,9 @@ import { seatStates } from "../../../pictures/seat-states";
 
 test.each([
   ["seat-down", "Your city is down."],
-  ["seat-predict-as-leader", "You lead."],
-  ["seat-customer", "You are a customer."],
-  ["seat-learner", "You learn from them. You count"],
+  ["seat-predict-as-leader", "You are the primary."],
+  ["seat-customer", "You are a client."],
+  ["seat-learner", "you replicate from the five voting members. Your city’s total"],
 ])("a phone speaks of its own city as its reader’s: %s", (name, words) => {
   const state = seatStates.find((each) => each.name === name);
   expect(renderToStaticMarkup(createElement(Fragment, null, state?.draw()))).toContain(words);

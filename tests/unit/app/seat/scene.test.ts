@@ -117,17 +117,17 @@ test("a write in a cut network is told as saved on this side only", () => {
   expect(heardLines(view, { ...hearing(torn), cut, cutSince: 500 })).toEqual([
     {
       look: "refused",
-      text: "Refused: nobody leads",
-      more: "This vote does not count.",
+      text: "Rejected: there is no primary",
+      more: "This vote was not counted.",
       isEarlier: true,
     },
-    { look: "saved", text: "Saved by Mumbai in 41 ms", more: "North does not know yet" },
+    { look: "saved", text: "Saved by Mumbai in 41 ms", more: "Not yet replicated to North" },
   ]);
   // An application's customer may reach the leader that this city does not: it is the others who do not know.
   const customer = siteSeat("tokyo", torn, { ops: [since] });
   const across = cutOf(standingOf(customer.podPicture, customer.site, false));
   expect(heardLines(customer, { ...hearing(torn), cut: across, cutSince: 500 })).toMatchObject([
-    { text: "Saved by Mumbai in 41 ms", more: "North does not know yet" },
+    { text: "Saved by Mumbai in 41 ms", more: "Not yet replicated to North" },
   ]);
 });
 
@@ -149,19 +149,21 @@ test("what became of a tap is told in the words of the task, and never in those 
       ...hearing(whole),
     })[0];
   expect(said({}, 1, aVote, "refused")).toEqual({
-    ...{ look: "refused", text: "Refused: nobody leads", more: "This vote does not count." },
+    ...{ look: "refused", text: "Rejected: there is no primary", more: "This vote was not counted." },
   });
-  expect(said({}, 1, aVote, "unknown")).toMatchObject({ more: "It may be saved, or not." });
+  expect(said({}, 1, aVote, "unknown")).toMatchObject({ more: "It may or may not have been saved." });
   const seat: Operation = { f: "cas", key: "seat-12", from: null, to: "tokyo" };
   const book = { do: "book", key: "seat" } as const;
-  expect(said(book, 1, seat, "mumbai")?.text).toBe("You took seat 12. Saved by Mumbai in 41 ms");
-  expect(said(book, 1, seat, "refused")?.more).toBe("Seat 12 is not yours.");
+  expect(said(book, 1, seat, "mumbai")?.text).toBe("You booked seat 12. Saved by Mumbai in 41 ms");
+  expect(said(book, 1, seat, "refused")?.more).toBe("Seat 12 was not booked.");
   const line: Operation = { f: "add", key: "page", value: { line: "Torches", by: "tokyo" } };
   expect(said({ do: "write", key: "page" }, 1, line, "tokyo")?.text).toBe(
     "“Torches” was saved here in 41 ms",
   );
   const taken: Operation = { f: "remove", key: "cart", value: "Tent" };
-  expect(said({ do: "cart", key: "cart" }, 1, taken, "tokyo")?.text).toBe("Tent out, saved here in 41 ms");
+  expect(said({ do: "cart", key: "cart" }, 1, taken, "tokyo")?.text).toBe(
+    "Tent removed. Saved here in 41 ms",
+  );
 });
 
 test("before an act's cities know each other nobody's vote is refused; with a leader the slowest holds up nobody", () => {
@@ -190,7 +192,7 @@ test("a customer of one server hears who is gone, and that nobody takes over", (
   const view = { ...viewOf("single", null), members: [site("mumbai")] };
   const one = lab([pod("single", null, { view })]);
   const refused = customerSeat("tokyo", one, { act: act(), ops: [op(1, aVote, "refused")] });
-  expect(heardLines(refused, hearing(one))).toMatchObject([{ text: "Refused: Mumbai does not answer" }]);
+  expect(heardLines(refused, hearing(one))).toMatchObject([{ text: "Failed: Mumbai is not responding" }]);
 });
 
 test("a customer hears where the name still points, and that the city at the other end only copies", () => {
@@ -202,7 +204,10 @@ test("a customer hears where the name still points, and that the city at the oth
     return heardLines(siteSeat("tokyo", whole, { act: asks, ops }), hearing(whole))[0];
   };
   const why = "The name still points to Mumbai, and nothing listens there.";
-  expect(said({ error: "SITE_DOWN", why })).toMatchObject({ text: "Refused: nobody is there", more: why });
-  expect(said({ error: "NOT_PRIMARY", servedBy: "mumbai" })?.text).toBe("Refused: Mumbai only copies");
-  expect(said({ error: "NOT_PRIMARY", servedBy: "tokyo" })?.text).toBe("Refused: your city only copies");
+  expect(said({ error: "SITE_DOWN", why })).toMatchObject({
+    text: "Failed: the data centre is down",
+    more: why,
+  });
+  expect(said({ error: "NOT_PRIMARY", servedBy: "mumbai" })?.text).toBe("Rejected: Mumbai is a replica");
+  expect(said({ error: "NOT_PRIMARY", servedBy: "tokyo" })?.text).toBe("Rejected: your city is a replica");
 });
