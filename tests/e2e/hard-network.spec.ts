@@ -36,8 +36,9 @@ test("where WebSocket is forbidden and WebRTC is blocked, a class plays a whole 
   await step("Predict");
   await pressNext(teacher);
   await step("Explain");
+  await pressNext(teacher); // The takeaway.
   await pressNext(teacher);
-  await expect(teacher.getByRole("list", { name: "Played" })).toContainText(/The leader dies\s*\d+ lost/);
+  await expect(teacher.getByRole("list", { name: "Played" })).toContainText(/The primary crashes\s*\d+ lost/);
   expect(proxy.count("refuses")).toBeGreaterThan(0);
   proxy.close();
 });

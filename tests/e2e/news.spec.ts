@@ -23,31 +23,37 @@ test("an outage is chosen from the list, waits for an answer, gives it, and is p
   await page.getByRole("link", { name: "In the news" }).click();
   const main = page.getByRole("main");
   await expect(main.getByRole("list").first().getByRole("listitem")).toHaveCount(outages.length);
-  await page.getByRole("link", { name: /2018\s*GitHub\s*Apart for 43 seconds/ }).click();
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Apart for 43 seconds");
-  await page.getByText("Who says so?").click();
+  await page.getByRole("link", { name: /2018\s*GitHub\s*A 43-second partition/ }).click();
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("A 43-second partition");
+  // The page has hydrated once its cities are drawn.
+  await expect(page.getByRole("group", { name: "Oregon", exact: true })).toBeAttached();
+  await page.getByRole("button", { name: "network partition", exact: true }).click();
+  const definition = page.getByRole("dialog", { name: "Network partition" });
+  await expect(definition).toContainText("cannot reach each other");
+  await definition.getByRole("button", { name: "Close" }).click();
+  await page.getByText("Sources", { exact: true }).click();
   const report = page.getByRole("link", {
     name: "October 21 post-incident analysis, GitHub, 30 October 2018",
   });
   await expect(report).toHaveAttribute("href", /^https:\/\/github\.blog\//);
 
   await goTo(page, 9000);
-  await expect(page.getByText("The run waits for your answer.")).toBeVisible();
+  await expect(page.getByText("Choose an answer to continue.")).toBeVisible();
   await expect(page.getByRole("group", { name: "Oregon", exact: true })).toHaveText(/primary/);
   await expect(page.getByText("22:52:42")).toBeVisible();
   await page.getByRole("button", { name: "The same: they catch up" }).click();
   await goTo(page, 14_500);
   // What a run came to is worked out by the page's own Worker, on a busy machine for a while.
   const slow = { timeout: 90_000 };
-  await expect(page.getByRole("heading", { name: "Each has what the other lacks." })).toBeVisible(slow);
-  await expect(page.getByText("You said: “The same: they catch up”.")).toBeVisible();
+  await expect(page.getByRole("heading", { name: "Each has writes the other lacks." })).toBeVisible(slow);
+  await expect(page.getByText("You predicted: “The same: they catch up”.")).toBeVisible();
   const told = (where: string) => page.getByRole("term").filter({ hasText: where }).locator("+ dd");
-  await expect(told("At GitHub")).toContainText("954 changes");
-  await expect(told("In the lab, just now")).toHaveText(/^\d+ saved changes are gone/);
+  await expect(told("At GitHub")).toContainText("954 writes");
+  await expect(told("In this simulation")).toHaveText(/^\d+ acknowledged writes were lost/);
 
   await page.getByRole("button", { name: "What would have helped?" }).click();
   await goTo(page, 14_500);
-  await expect(told("In the lab, with it")).toHaveText("No saved change is gone.", slow);
+  await expect(told("With the fix")).toHaveText("No acknowledged writes were lost.", slow);
   await page.getByRole("button", { name: "Break it yourself" }).click();
   await expect(
     page.getByRole("button", { name: "Heal everything" }).or(page.getByText("Click a city")),
@@ -64,7 +70,7 @@ test("where its link is shared an outage has a title and a picture, at an addres
   const page = await (await request.get(`${server.origin}/news/stripe-2019`)).text();
   const told = (name: string) =>
     new RegExp(`<meta property="og:${name}" content="([^"]*)"`).exec(page)?.[1] ?? "";
-  expect(told("title")).toBe("Stripe: Two copies were asleep");
+  expect(told("title")).toBe("Stripe: Two stalled replicas");
   expect(told("image")).toBe(`${server.origin}/news/stripe-2019.png`);
   const picture = await request.get(told("image"));
   expect(picture.headers()["content-type"]).toBe("image/png");
@@ -73,7 +79,7 @@ test("where its link is shared an outage has a title and a picture, at an addres
 
 test("any other story is found by a word of its cure, beside its fault", async ({ server, page }) => {
   await page.goto(`${server.origin}/news`);
-  await page.getByRole("searchbox", { name: "Find a story" }).fill("synchronous replica");
+  await page.getByRole("searchbox", { name: "Find a scenario" }).fill("synchronous replica");
   await page.getByRole("link", { name: "The write that vanished in a failover", exact: true }).click();
   await expect(page.getByRole("list", { name: "The story so far" })).toBeVisible();
 });

@@ -19,7 +19,7 @@ test("where a browser may keep no site data a class is led, watched and joined, 
   const context = await chromium.launchPersistentContext(profile, { executablePath, args: flags });
   const teacher = await context.newPage();
   await teacher.goto(server.origin);
-  await teacher.getByRole("button", { name: /The leader dies/ }).click();
+  await teacher.getByRole("button", { name: /Two ways to lose a write/ }).click();
   const heal = teacher.getByRole("button", { name: "Heal everything" });
   await expect(heal).toBeVisible();
   await expect(teacher.evaluate(() => sessionStorage.length)).rejects.toThrow("Access is denied");

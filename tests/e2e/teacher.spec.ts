@@ -29,7 +29,7 @@ test("a teacher rehearses an act: bots fill the class, the space bar leads, and 
   const step = (name: string) =>
     expect(now.locator("[aria-current=step]")).toHaveText(name, { timeout: 60_000 });
   await pressNext(page);
-  await expect(now.getByRole("heading")).toHaveText("1 The leader dies");
+  await expect(now.getByRole("heading")).toHaveText("1 The primary crashes");
   await step("Predict");
   const answer = student.getByRole("button", { name: "Yes, saved is saved" });
   await tabTo(answer);
@@ -46,8 +46,9 @@ test("a teacher rehearses an act: bots fill the class, the space bar leads, and 
   // A presenter's clicker sends this.
   await pressNext(page, "PageDown");
   await step("Explain");
+  await pressNext(page); // The takeaway.
   await pressNext(page);
-  await expect(page.getByRole("list", { name: "Played" })).toContainText(/The leader dies\s*\d+ lost/);
+  await expect(page.getByRole("list", { name: "Played" })).toContainText(/The primary crashes\s*\d+ lost/);
 });
 
 test("a line through the room shows both sides before it cuts; one button heals links, clocks and crashes", async ({
@@ -89,7 +90,7 @@ test("an act that is meant for more cities than are here says so, and one press 
   await page.goto(lab.consoleUrl);
   await command(server, lab, { do: "addBots", count: 3 });
   await expect(page.getByText("3 bots")).toBeVisible({ timeout: 60_000 });
-  await page.getByRole("button", { name: "Five lose two" }).click();
+  await page.getByRole("button", { name: "Two of five crash" }).click();
   const now = page.getByRole("region", { name: "Now" });
   await expect(now).toContainText("Meant for 5 cities.");
   await now.getByRole("button", { name: "Add 2 bots" }).click();
