@@ -58,7 +58,18 @@ export default defineConfig({
         extends: true,
         // Found only when a test imports them, they would make Vite reload the page in the middle of a run.
         optimizeDeps: {
-          include: ["yjs", "y-webrtc", "y-protocols/awareness", "socket.io-client", "zod", "idb"],
+          include: [
+            "yjs",
+            "y-webrtc",
+            "y-protocols/awareness",
+            "socket.io-client",
+            "zod",
+            "idb",
+            "fast-check",
+            "react",
+            "react-dom",
+            "react-dom/client",
+          ],
         },
         test: {
           name: "browser",

@@ -19,12 +19,12 @@ export function htmlOf(markdown: string): string {
       code({ text, lang = "" }) {
         const name = lang.replace(/^\S*\s*/, "");
         if (name === "") throw new Error(`a listing without a name: ${text.slice(0, 60)}`);
-        return scrolling(scrollLook.listing, escaped(name), `<pre>${escaped(text)}</pre>`);
+        return scrolling(scrollLook.listing, escaped(name), `<pre translate="no">${escaped(text)}</pre>`);
       },
       /** The pages that need no lab are there for whoever reads this. */
       codespan({ text }) {
         const [, page] = /^\/(solo|merge|replay)$/.exec(text) ?? [];
-        const code = `<code>${escaped(text)}</code>`;
+        const code = `<code translate="no">${escaped(text)}</code>`;
         return page === undefined
           ? code
           : `<a href="${pageAt(page as "solo" | "merge" | "replay")}">${code}</a>`;

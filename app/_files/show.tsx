@@ -2,12 +2,14 @@ import { Component, type ReactNode, StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { isEmbed, isSingleFile } from "../_kit/pages";
 import { SiteNav } from "../_kit/site-nav";
+import { installTranslationSupport } from "../_translation/install";
 import ErrorPage from "../error";
 
 /** Puts a page into its place in a file; what the file shows there until then goes in the same moment. */
 export function show(section: string, page: ReactNode): void {
   const place = document.getElementById("page");
   if (place === null) return;
+  installTranslationSupport();
   const hasNav = !isSingleFile && !isEmbed(section, new URLSearchParams(location.search));
   createRoot(place).render(
     <StrictMode>

@@ -32,7 +32,7 @@ export function QrCode({
 export function Address({ url, className }: { readonly url: string; readonly className: string }) {
   const [host, ...parts] = spokenAddress(url).split("/");
   return (
-    <p className={`font-mono wrap-anywhere ${className}`}>
+    <p translate="no" className={`font-mono wrap-anywhere ${className}`}>
       {host}
       {parts.map((part) => (
         <Fragment key={part}>

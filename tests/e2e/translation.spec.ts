@@ -1,0 +1,86 @@
+import { type BrowserContext, expect, type Page } from "@playwright/test";
+import { command, createLab } from "./lab-server";
+import { shortLesson } from "./short-lesson";
+import { test } from "./story";
+import { siteOf } from "./tabs";
+import { startTranslator } from "./translator";
+
+// The imitation translates into capitals, so text in capitals is both current and translated.
+
+async function openTranslated(context: BrowserContext, url: string): Promise<Page> {
+  const page = await context.newPage();
+  page.on("pageerror", (error) => expect.soft(error, url).toBeUndefined());
+  await page.goto(url);
+  await expect(page.locator("next-route-announcer")).toBeAttached();
+  // Like Chrome's translator, it shares the page's DOM but not its prototypes.
+  const session = await context.newCDPSession(page);
+  const { frameTree } = await session.send("Page.getFrameTree");
+  const world = await session.send("Page.createIsolatedWorld", { frameId: frameTree.frame.id });
+  await session.send("Runtime.evaluate", {
+    expression: `(${startTranslator})()`,
+    contextId: world.executionContextId,
+  });
+  return page;
+}
+
+const shows = (page: Page, text: string | RegExp) =>
+  expect(page.locator("body")).toContainText(text, { useInnerText: true });
+const translated = (page: Page, text: string) => page.locator("font font", { hasText: text });
+
+async function next(teacher: Page): Promise<void> {
+  await teacher.getByRole("button", { name: /^NEXT/ }).click();
+}
+
+test("a translated lesson stays live on the projector, the console and a seat", async ({
+  context,
+  server,
+}) => {
+  const lab = await createLab(server, { lesson: shortLesson });
+  const projector = await openTranslated(context, `${server.origin}/screen/${lab.code}`);
+  const teacher = await openTranslated(context, lab.consoleUrl);
+  const seat = await openTranslated(context, lab.seatUrl);
+  const site = await siteOf(seat);
+  await command(server, lab, { do: "addBots", count: 2 });
+  await shows(projector, "3 CITIES");
+  await shows(teacher, "2 BOTS");
+  for (const page of [projector, teacher, seat]) await expect.soft(translated(page, lab.code)).toHaveCount(0);
+
+  await next(teacher);
+  await shows(projector, "WILL EVERY VOTE COUNT?");
+  await seat.getByRole("button", { name: "Certainly" }).click();
+  await shows(projector, /1\s*OF 1/);
+  await expect.soft(translated(projector, lab.code)).toHaveCount(0);
+
+  await next(teacher);
+  await shows(seat, "PIZZA ON FRIDAY?");
+  await command(server, lab, { do: "isolate", site });
+  await seat.getByRole("button", { name: /^vote/i }).click();
+  await shows(seat, /SAVED .*IN .*\d/);
+
+  await next(teacher);
+  await shows(teacher, "THE COUNTS MERGE.");
+  await shows(projector, /\d+ VOTES?/);
+  await next(teacher);
+  for (const page of [projector, seat]) await shows(page, "ALL COPIES END UP EQUAL.");
+  await next(teacher);
+  for (const page of [projector, teacher, seat]) await shows(page, "REPORT");
+});
+
+test("a translated exercise counts its test runs and leaves the code alone", async ({ context, server }) => {
+  const page = await openTranslated(context, `${server.origin}/merge?exercise=cart`);
+  const editor = page.locator(".cm-content");
+  await editor.press("ControlOrMeta+Enter");
+  await expect(page.getByText(/\d+ OF 200/).first()).toBeVisible({ timeout: 100_000 });
+  await expect(editor).toContainText("function merge");
+});
+
+test("the translated sandbox shows a failover", async ({ context, server }) => {
+  const page = await openTranslated(context, `${server.origin}/solo`);
+  const frankfurt = page.getByRole("group", { name: "Frankfurt", exact: true });
+  await expect(frankfurt).toHaveText(/primary/i);
+  await page.getByRole("button", { name: /^Frankfurt/i }).click();
+  await page.getByRole("button", { name: /^CRASH/ }).click();
+  await expect(page.getByRole("group").filter({ hasText: /primary, epoch 2/i })).toHaveCount(1);
+  await page.getByRole("button", { name: /^HEAL/ }).click();
+  await expect(frankfurt).toHaveText(/replica/i);
+});
