@@ -1,16 +1,18 @@
 import type { Metadata, Viewport } from "next";
 import type { ReactNode } from "react";
+import { browserCheckScript } from "@/lib/protocol/browser-support";
+import { tagline } from "./_join/tagline";
 import { RouteNav } from "./_kit/route-nav";
 import { InlineScript } from "./_server/inline-script";
 import { requestValue } from "./_server/request";
 import { themeCookie, themeScript } from "./_theme/theme";
+import { TranslationSupport } from "./_translation/translation-support";
 import "./fonts.css";
 import "./globals.css";
 
 export const metadata: Metadata = {
   title: { default: "Faultline: every tab is a data centre", template: "%s · Faultline" },
-  description:
-    "A lab for a class: every browser tab is a data centre, the class breaks the network on purpose, and sees whose write died.",
+  description: `${tagline} A classroom lab in which every browser tab is a data centre.`,
 };
 
 export const viewport: Viewport = { width: "device-width", initialScale: 1 };
@@ -21,7 +23,9 @@ export default async function RootLayout({ children }: { readonly children: Reac
     // The theme script sets `data-theme` before hydration.
     <html lang="en" suppressHydrationWarning data-version={await requestValue("version")}>
       <body className="min-h-dvh font-sans antialiased">
+        <InlineScript code={browserCheckScript("/old-browser.html")} />
         <InlineScript code={themeScript(themeCookie)} />
+        <TranslationSupport />
         <RouteNav />
         {children}
       </body>

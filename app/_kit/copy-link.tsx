@@ -27,12 +27,3 @@ export function CopyLink({
     </button>
   );
 }
-
-/** False where the browser has no clipboard (on plain http), or refuses it. */
-export async function copiedText(text: string): Promise<boolean> {
-  if (navigator.clipboard === undefined) return false;
-  return navigator.clipboard.writeText(text).then(
-    () => true,
-    () => false,
-  );
-}
