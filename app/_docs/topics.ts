@@ -6,14 +6,14 @@ import { join } from "node:path";
  * shows as well.
  */
 export const topics = {
-  "": { file: "README.md", title: "The lab" },
+  "": { file: "README.md", title: "Overview" },
   "hands-on": { file: "hands-on.md", title: "Hands-on faults" },
   glossary: { file: "glossary.md", title: "Glossary" },
   presets: { file: "presets.md", title: "Presets" },
   merging: { file: "merging.md", title: "Merging" },
   scripting: { file: "scripting.md", title: "Scripting" },
-  operating: { file: "operating.md", title: "Operating" },
-  failover: { file: "failover.md", title: "Our own failover" },
+  operating: { file: "operating.md", title: "Deployment" },
+  failover: { file: "failover.md", title: "Server failover" },
   privacy: { file: "privacy.md", title: "Privacy and browsers" },
 } as const;
 export type Topic = keyof typeof topics;

@@ -3,6 +3,14 @@ import { DocsPage } from "../_docs/docs-page";
 import { renderDocs } from "../_docs/render";
 import { addressOf, topicNames } from "../_docs/topics";
 import { SiteNav } from "../_kit/site-nav";
+import { ExportHome } from "./home";
+
+export const home = renderToStaticMarkup(
+  <>
+    <SiteNav section="" />
+    <ExportHome />
+  </>,
+);
 
 const html = renderDocs();
 

@@ -1,9 +1,10 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, type Metafile } from "esbuild";
 import { outages } from "../../lib/lesson/outages/all";
+import { browserCheckScript } from "../../lib/protocol/browser-support";
 import { firstPicture } from "../../lib/tools/solo/first-picture";
 import { outageStrips } from "../../lib/tools/solo/outage-strips";
 import { common, loadedWith, root, settings, styles, writeCode, writeFonts } from "./bundle";
@@ -14,8 +15,8 @@ import { writeSharedPictures } from "./shared-pictures";
 const usage = `npm run export -- [FOLDER] [ADDRESS]
 
 Writes the pages that need no server (/solo, /news, /merge, /replay for files, the docs) as static files to FOLDER, by default
-\`exported\`. Any web server, or a page of a school's own site, can hold them, also below a path. With the ADDRESS at
-which they will be found, a link to an outage that somebody shares has its picture everywhere.
+\`exported\`. Any web server can host them, under any path. Give the ADDRESS at which they will be
+published so that shared links to outages show a preview image.
 `;
 
 /** Builds in a temporary folder first, so that a failed build or a conflict leaves `folder` untouched. */
@@ -33,26 +34,31 @@ async function writeSite(folder: string, address: string): Promise<void> {
   const files = join(folder, "files");
   mkdirSync(files, { recursive: true });
   const code = await writeCode(files, {
-    names: ["solo", "replay", "merge", "news"],
+    names: ["solo", "replay", "merge", "news", "docs-links"],
     define: settings("../"),
   });
   const pageOf = pagesIn(code);
   await writeFonts(files);
   writeFileSync(join(files, "style.css"), await styles());
   write(folder, "solo", {
-    title: "Try it alone",
+    title: "Sandbox",
     body: pageOf("solo", ` data-first='${JSON.stringify(firstPicture()).replaceAll("'", "&#39;")}'`),
   });
-  write(folder, "replay", { title: "See a run again", body: pageOf("replay") });
+  write(folder, "replay", { title: "Replay", body: pageOf("replay") });
   write(folder, "merge", { title: "Write your own merge", body: pageOf("merge") });
   await writeNews(folder, address === "" ? "" : `${address.replace(/\/$/, "")}/news/`, pageOf);
-  for (const [name, body] of await docsPages()) write(folder, name, { title: "Docs", body });
+  const { home, docs } = await staticPages();
+  for (const [name, body] of docs) {
+    const head = `<script type="module" src="${rootFrom(name)}files/docs-links.js"></script>\n`;
+    write(folder, name, { title: "Docs", body, head });
+  }
+  copyFileSync(join(root, "public", "old-browser.html"), join(files, "old-browser.html"));
   writeFileSync(join(folder, "solo", "one-file.html"), await oneFile());
   write(folder, "", { title: "Every tab is a data centre", body: home });
 }
 
 /**
- * A page's code is asked for by the page itself, so that the docs have none, and all of it at once. What the page is to
+ * A page's code is asked for by the page itself, so that the docs load none of it, and all of it at once. What the page is to
  * show (`facts`) stands beside it.
  */
 const pagesIn =
@@ -60,14 +66,15 @@ const pagesIn =
   (name: string, facts = "") => {
     const [, ...others] = loadedWith(code, [`app/_files/${name}.tsx`]).map((path) => basename(path));
     const links = others.map((file) => `<link rel="modulepreload" href="../files/${file}">`);
-    return `${links.join("")}<div id="page"${facts}></div><script type="module" src="../files/${name}.js"></script>`;
+    const check = `<script>${browserCheckScript("../files/old-browser.html")}</script>`;
+    return `${check}${links.join("")}<div id="page"${facts}></div><script type="module" src="../files/${name}.js"></script>`;
   };
 
 /** The list of outages, each with the strip of its run, and a page for each that can be sent to somebody. */
 async function writeNews(folder: string, address: string, pageOf: ReturnType<typeof pagesIn>): Promise<void> {
   const strips = outageStrips();
   const list = pageOf("news", ` data-strips='${JSON.stringify(strips)}'`);
-  write(folder, "news", { title: "They made the news", body: list });
+  write(folder, "news", { title: "Real outages", body: list });
   for (const { id, who, title, facts } of outages) {
     const told = {
       ...{ title: `${who}: ${title}`, description: facts.map(({ says }) => says).join(" ") },
@@ -82,24 +89,19 @@ async function writeNews(folder: string, address: string, pageOf: ReturnType<typ
   await writeSharedPictures(join(folder, "news"), strips);
 }
 
-const home = `<main class="mx-auto flex min-h-dvh max-w-xl flex-col justify-center gap-4 px-5 text-title">
-<h1 class="font-strong text-headline">Faultline</h1>
-<a class="underline" href="solo/index.html">Break a cluster alone</a>
-<a class="underline" href="news/index.html">Live through an outage that made the news</a>
-<a class="underline" href="merge/index.html">Write your own merge</a>
-<a class="underline" href="replay/index.html">See a run again</a>
-<a class="underline" href="docs/index.html">Read about it</a>
-</main>`;
+/** The pages that are plain HTML. */
+type StaticPages = { readonly home: string; readonly docs: readonly (readonly [string, string])[] };
 
-async function docsPages(): Promise<readonly (readonly [string, string])[]> {
+async function staticPages(): Promise<StaticPages> {
   const outfile = join(root, "node_modules", ".cache", "faultline-docs.mjs");
   await build({
     ...{ ...common, entryPoints: ["app/_files/docs.tsx"], outfile, write: true, format: "esm" },
     ...{ platform: "node", packages: "external", define: settings("/") },
   });
-  const { docs } = (await import(pathToFileURL(outfile).href)) as { readonly docs: [string, string][] };
-  return docs;
+  return (await import(pathToFileURL(outfile).href)) as StaticPages;
 }
+
+const rootFrom = (name: string) => (name === "" ? "./" : "../".repeat(name.split("/").length));
 
 type Page = { readonly title: string; readonly body: string; readonly head?: string };
 
@@ -109,11 +111,11 @@ function write(
   { title, body, head = "" }: Page,
   inFolder = "index.html",
 ): void {
-  const toRoot = name === "" ? "./" : "../".repeat(name.split("/").length);
+  const toRoot = rootFrom(name);
   const file = join(folder, name, inFolder);
   // Links of the docs begin at the root of a server; here they lead from one file to another.
   const linked = body.replaceAll(
-    /href="\/([a-z0-9/-]*)(?:index\.html)?(#[^"]*)?"/g,
+    /href="\/([a-z0-9/-]*)(?:index\.html)?([?#][^"]*)?"/g,
     (_, path: string, place = "") => {
       const to = path.replace(/\/$/, "");
       return `href="${toRoot}${to}${to === "" ? "" : "/"}index.html${place}"`;
@@ -146,6 +148,6 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
       process.stderr.write(`Export failed: ${error.message}\n`);
       process.exit(2);
     });
-    process.stdout.write(`The pages are in ${to}. Any web server can hold them.\n`);
+    process.stdout.write(`The pages are in ${to}. Any web server can host them.\n`);
   }
 }

@@ -3,12 +3,13 @@ import { notFound } from "next/navigation";
 import { DocsPage } from "../../_docs/docs-page";
 import { OpenLinkedSection } from "../../_docs/open-linked-section";
 import { type Topic, topicNames, topics } from "../../_docs/topics";
+import { trimLink } from "../../_kit/trim-link";
 import { pageData } from "../../_server/page-data";
 
 type Props = { readonly params: Promise<{ readonly topic?: readonly string[] }> };
 
 async function topicOf({ params }: Props): Promise<Topic> {
-  const path = (await params).topic?.join("/") ?? "";
+  const path = trimLink((await params).topic?.join("/") ?? "");
   return topicNames.find((name) => name === path) ?? notFound();
 }
 

@@ -1,0 +1,3 @@
+import { followSectionLinks } from "../_docs/linked-section";
+
+followSectionLinks();

@@ -1,0 +1,61 @@
+import { expect, type Page } from "@playwright/test";
+import { createLab } from "./lab-server";
+import { test } from "./story";
+
+const bar = (page: Page) => page.getByRole("navigation", { name: "Main" });
+
+test("every page has the navigation bar, except a running class and embeds", async ({ request, server }) => {
+  const { code } = await createLab(server, { lesson: "taster" });
+  const bars = async (path: string) =>
+    (await (await request.get(`${server.origin}/${path}`)).text()).split('<nav aria-label="Main"').length - 1;
+  const outside = [
+    "",
+    "lessons",
+    "lessons/taster",
+    "lesson",
+    "merge",
+    "solo",
+    "news",
+    "news/github-2018",
+    "replay",
+    "check",
+    "docs",
+    "missing",
+    `report/${code}`,
+    `replay/${code}`,
+  ];
+  for (const path of outside) expect(await bars(path), path).toBe(1);
+  for (const path of [`lab/${code}`, `console/${code}`, `screen/${code}`, "solo?embed"])
+    expect(await bars(path), path).toBe(0);
+});
+
+test("on a phone the links are in a menu, which Escape or a tap outside closes", async ({ page, server }) => {
+  await page.setViewportSize({ width: 320, height: 640 });
+  await page.goto(`${server.origin}/replay`);
+  await expect(page.locator("next-route-announcer")).toBeAttached();
+  const [menu, lessons] = [bar(page).locator("summary"), bar(page).getByRole("link", { name: "Lessons" })];
+  for (const close of [() => page.keyboard.press("Escape"), () => page.mouse.click(160, 620)]) {
+    await menu.click();
+    await expect(bar(page).getByRole("link", { name: "Replay" })).toHaveAttribute("aria-current", "true");
+    await close();
+    await expect(lessons).toBeHidden();
+  }
+  await menu.click();
+  await lessons.click();
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Lessons");
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
+  await bar(page).getByRole("link", { name: "Join a class" }).click();
+  await expect(page.getByRole("textbox")).toBeFocused();
+});
+
+test("a link into the docs works with trailing punctuation", async ({ page, server }) => {
+  for (const [topic, id] of [
+    ["presets", "etcd-raft"],
+    ["glossary", "crdt"],
+  ]) {
+    await page.goto(`${server.origin}/docs/${topic}#${id}).`);
+    await expect(page.locator(`#${id}`)).toBeInViewport();
+  }
+  await page.goto(`${server.origin}/docs/glossary.`);
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Glossary");
+});
