@@ -1,10 +1,18 @@
 import type { Metadata } from "next";
-import { outages } from "@/lib/lesson/outages/all";
-import { lessonCards } from "../_join/lesson-cards";
-import { Lessons } from "../_join/lessons";
+import { Catalogue } from "../_catalogue/catalogue";
+import { catalogueGroups } from "../_catalogue/entries";
+import { OpenLesson } from "../_lesson/open-lesson";
 
 export const metadata: Metadata = { title: "Lessons" };
 
 export default function LessonsPage() {
-  return <Lessons cards={lessonCards} outages={outages.length} />;
+  return (
+    <Catalogue groups={catalogueGroups}>
+      <h2 className="mt-8 font-strong text-title">Write your own</h2>
+      <p className="mt-2 text-base text-muted">
+        Edit a copy of any lesson, start from scratch, or open a colleague’s file.
+      </p>
+      <OpenLesson />
+    </Catalogue>
+  );
 }

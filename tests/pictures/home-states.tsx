@@ -1,9 +1,28 @@
+import { SiteNav } from "@/app/_kit/site-nav";
 import Lessons from "@/app/lessons/page";
 import FrontPage from "@/app/page";
 import type { PageState } from "./state";
 
 /** The way in. */
 export const homeStates: readonly PageState[] = [
-  { name: "home", on: ["laptop", "phone", "wall"], draw: () => <FrontPage /> },
-  { name: "lessons", on: ["laptop", "phone"], draw: () => <Lessons /> },
+  {
+    name: "home",
+    on: ["laptop", "phone", "wall"],
+    draw: () => (
+      <>
+        <SiteNav section="" />
+        <FrontPage />
+      </>
+    ),
+  },
+  {
+    name: "lessons",
+    on: ["laptop", "phone"],
+    draw: () => (
+      <>
+        <SiteNav section="lessons" />
+        <Lessons />
+      </>
+    ),
+  },
 ];

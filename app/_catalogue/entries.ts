@@ -1,0 +1,35 @@
+import { splitAtTerms } from "@/lib/glossary/lookup";
+import { bundledLessons } from "@/lib/lesson/bundled/all";
+import { type BundledLesson, lessonGroups } from "@/lib/lesson/bundled/bundled-lesson";
+import { lessonSchema } from "@/lib/lesson/schema";
+import { systemWords } from "@/lib/lesson/system-words";
+import { wordsOf } from "./search";
+
+function entryOf({ id, card, lesson }: BundledLesson) {
+  const { minutes, topics, objectives } = lesson;
+  const acts = lessonSchema.parse(lesson).acts.map((act) => ({
+    id: act.id,
+    title: act.title,
+    minutes: act.minutes,
+    system: systemWords(act.cluster, act.runs),
+    concept: act.takeaway?.term ?? null,
+  }));
+  const subjects = [card.title, card.line, ...topics, ...acts.flatMap(({ concept }) => concept ?? [])];
+  const texts = [...subjects, ...objectives, ...acts.flatMap(({ title, system }) => [title, system])];
+  const keywords = [...new Set([...texts, ...texts.flatMap(synonymsIn)].flatMap(wordsOf))];
+  return { id, title: card.title, line: card.line, minutes, topics, objectives, acts, keywords };
+}
+
+/** Every name of the glossary terms that a text mentions. */
+function synonymsIn(text: string): readonly string[] {
+  return splitAtTerms(text).flatMap(({ term }) => (term === undefined ? [] : [term.name, ...term.synonyms]));
+}
+
+/** Built on the server, so that the page downloads neither whole lessons nor the glossary. */
+export const catalogueGroups = lessonGroups.map((title) => ({
+  title,
+  entries: bundledLessons.filter(({ group }) => group === title).map(entryOf),
+}));
+
+export type CatalogueEntry = ReturnType<typeof entryOf>;
+export type CatalogueGroup = (typeof catalogueGroups)[number];

@@ -1,0 +1,21 @@
+import type { Metadata } from "next";
+import { notFound } from "next/navigation";
+import { bundledLessons } from "@/lib/lesson/bundled/all";
+import type { BundledLesson } from "@/lib/lesson/bundled/bundled-lesson";
+import { LessonPlan } from "../../_catalogue/lesson-plan";
+import { trimLink } from "../../_kit/trim-link";
+
+type Props = { readonly params: Promise<{ readonly id: string }> };
+
+async function lessonOf({ params }: Props): Promise<BundledLesson> {
+  const wanted = trimLink((await params).id);
+  return bundledLessons.find(({ id }) => id === wanted) ?? notFound();
+}
+
+export async function generateMetadata(props: Props): Promise<Metadata> {
+  return { title: `Lesson plan: ${(await lessonOf(props)).lesson.name}` };
+}
+
+export default async function LessonPlanPage(props: Props) {
+  return <LessonPlan bundled={await lessonOf(props)} />;
+}
