@@ -7,6 +7,11 @@ export function hasProgram(name: string, path = findOnPath([name])): boolean {
   return path !== null;
 }
 
+/** Debian's `webkit2gtk-driver`, `xvfb` and `xauth`. */
+export function hasWebKit(): boolean {
+  return ["WebKitWebDriver", "xvfb-run", "xauth"].every((name) => hasProgram(name));
+}
+
 export function findOnPath(names: readonly string[]): string | null {
   const folders = (process.env.PATH ?? "").split(delimiter);
   return folders.flatMap((folder) => names.map((name) => join(folder, name))).find(isExecutable) ?? null;
