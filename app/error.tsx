@@ -6,15 +6,20 @@ import { MessagePage } from "./_kit/message-page";
 export default function ErrorPage({ error }: { readonly error: Error }) {
   return (
     <MessagePage
-      title="This page has failed"
+      title="Something went wrong"
       actions={
         <Button tone="main" onClick={() => location.reload()}>
-          Load it again
+          Reload
         </Button>
       }
     >
-      <p>That is a mistake in Faultline, not in what you did. Loading the page again resumes your seat.</p>
-      <p className="font-mono text-caption">{error.message}</p>
+      <p>
+        This is a bug in Faultline, not something you did. If you are in a class, reloading takes you back to
+        your seat.
+      </p>
+      <p translate="no" className="font-mono text-caption">
+        {error.message}
+      </p>
     </MessagePage>
   );
 }

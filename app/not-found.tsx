@@ -1,20 +1,20 @@
 import { buttonClass } from "./_kit/button";
 import { MessagePage } from "./_kit/message-page";
 
-export const metadata = { title: "No such page" };
+export const metadata = { title: "Page not found" };
 
 /** Any address that is none of ours. */
 export default function NotFound() {
   return (
     <MessagePage
-      title="There is no such page"
+      title="Page not found"
       actions={
         <a href="/" className={buttonClass("main", "normal")}>
-          To the start page
+          Go to the home page
         </a>
       }
     >
-      <p>If you wanted to join a lab, type its six characters on the start page.</p>
+      <p>To join a class, enter its six-character code on the home page.</p>
     </MessagePage>
   );
 }

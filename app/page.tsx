@@ -3,7 +3,10 @@ import { FirstLessons } from "./_join/first-lessons";
 import { JoinForm } from "./_join/join-form";
 import { firstCards, lessonCards } from "./_join/lesson-cards";
 import { PhoneWorld } from "./_join/phone-world";
+import { tagline } from "./_join/tagline";
 import { RunningLabs } from "./_lab/running-labs";
+
+const link = "text-base font-medium underline underline-offset-4 max-md:py-2";
 
 /** The way in: join above the crack, teach below it, and one button for who is alone. */
 export default function FrontPage() {
@@ -15,16 +18,17 @@ export default function FrontPage() {
       <main className="relative flex flex-1 flex-col justify-between max-md:justify-start">
         <section
           aria-label="Join"
-          className="relative z-10 w-[30em] px-10 pt-[0.6em] max-md:w-auto max-md:px-6 max-md:pt-4"
+          className="relative z-10 w-[30em] px-10 pt-[1em] max-md:w-auto max-md:px-6 max-md:pt-4"
         >
-          <h1 className="-ml-[0.04em] font-strong text-[4.55em] leading-[0.93] tracking-[-0.05em] whitespace-nowrap max-md:text-[min(14.4vw,5rem)]">
+          <h1 className="-ml-[0.04em] font-strong text-[4em] leading-[0.93] tracking-[-0.05em] whitespace-nowrap max-md:text-[min(14.4vw,5rem)]">
             Your class
             <br />
             is a database.
             <br />
             Break it.
           </h1>
-          <div className="mt-[1.6em] max-md:mt-6">
+          <p className="mt-[0.7em] leading-snug font-medium">{tagline}</p>
+          <div className="mt-[0.8em]">
             <JoinForm />
           </div>
         </section>
@@ -34,18 +38,17 @@ export default function FrontPage() {
           aria-labelledby="start"
           className="px-10 pb-8 max-md:flex-1 max-md:bg-sand max-md:px-6 max-md:pt-3 max-md:pb-4"
         >
-          <h2
-            id="start"
-            className="mb-3.5 flex items-baseline gap-4.5 font-strong text-title max-md:mb-2 max-md:justify-between"
-          >
-            Start a lesson
-            <a
-              href="/lessons"
-              className="text-base font-medium tracking-normal underline-offset-4 hover:underline"
-            >
-              All {lessonCards.length}
+          <div className="mb-3.5 flex flex-wrap items-baseline gap-x-4.5 max-md:mb-2">
+            <h2 id="start" className="font-strong text-title max-md:w-full">
+              Start a lesson
+            </h2>
+            <a href="/lessons" className={link}>
+              All {lessonCards.length} lessons
             </a>
-          </h2>
+            <a href="/lessons?lesson=none" className={link}>
+              Lab without a lesson
+            </a>
+          </div>
           <FirstLessons cards={firstCards} />
         </section>
       </main>

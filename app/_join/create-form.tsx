@@ -23,7 +23,7 @@ export function CreateForm() {
 
   return (
     <form onSubmit={submit}>
-      <PresetField label="How it replicates at first" name={preset} onChange={setPreset} />
+      <PresetField label="System" name={preset} onChange={setPreset} />
       <PresetWords name={preset} />
       <p className="mt-1 text-note text-muted">You can change it while the lab runs.</p>
       <div className="mt-4 grid grid-cols-[minmax(0,1fr)_9rem] gap-3">
@@ -36,7 +36,7 @@ export function CreateForm() {
           onChange={(event) => setTitle(event.target.value)}
         />
         <TextField
-          label="Sites in a pod"
+          label="Cities per cluster"
           type="number"
           min={1}
           max={40}
@@ -46,7 +46,7 @@ export function CreateForm() {
         />
       </div>
       <p className="mt-1.5 text-caption text-muted">
-        One student runs one site. When a pod is full the next student opens another.
+        Each student runs one city. When a cluster is full, the next student starts a new one.
       </p>
       {keyField && <div className="mt-4">{keyField}</div>}
       <Button type="submit" tone="main" size="large" className="mt-4 w-full sm:w-auto" disabled={isBusy}>

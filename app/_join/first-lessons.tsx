@@ -37,7 +37,9 @@ export function FirstLessons({ cards }: { readonly cards: readonly LessonCard[] 
           <Play aria-hidden className="mt-1 size-8 fill-current max-md:mt-0 max-md:size-5" />
           <span className="mt-auto max-md:mt-0">
             <b className="block font-strong text-[1.5rem] leading-tight tracking-[-0.035em]">Try it alone</b>
-            <span className="text-base opacity-75 max-md:hidden">No class needed.</span>
+            <span className="text-base opacity-75 max-md:hidden">
+              Break a cluster in the sandbox. No class needed.
+            </span>
           </span>
         </a>
       </li>

@@ -5,7 +5,7 @@ import { WorldMap } from "../_map/world-map";
 
 const north = ["helsinki", "istanbul", "almaty", "beijing"];
 const south = ["nairobi", "singapore"];
-const leads: Readonly<Record<string, string>> = { london: "London leads", mumbai: "Mumbai leads too" };
+const leads: Readonly<Record<string, string>> = { london: "London is primary", mumbai: "So is Mumbai" };
 
 const cities = known.flatMap(({ id, city, lat, lon }): MapCity | [] => {
   const label = leads[id];
@@ -19,10 +19,10 @@ const links: readonly MapLink[] = [
 ];
 /** Joining stands above the crack, teaching below it. */
 const sides: readonly MapSide[] = [
-  { name: "North", cities: [...north, "london"], canWrite: true, keeps: { width: 29, height: 23.6 } },
+  { name: "North", cities: [...north, "london"], canWrite: true, keeps: { width: 29, height: 22.4 } },
   { name: "South", cities: [...south, "mumbai"], canWrite: true, keeps: { width: 200, height: 13 } },
 ];
-const room = { top: 7.5, right: 3, bottom: 14.5, left: 30.5 };
+const room = { top: 4.5, right: 3, bottom: 14.5, left: 30.5 };
 
 /** What the lab is, before anybody has read a word: a world torn in two, and two cities that both lead. */
 export function FrontMap() {

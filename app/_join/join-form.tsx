@@ -26,7 +26,7 @@ export function JoinForm() {
       if (found.ok) location.assign(`/lab/${code}`);
       else setProblem(found.error.message);
     } else {
-      setProblem(`There is no lab ${code}. Look at the code on the screen again.`);
+      setProblem("No lab has this code. Check it against the projector.");
     }
     setBusy(found.ok);
   }

@@ -18,12 +18,12 @@ export function tidyCode(typed: string): string {
 
 /** Why a typed code cannot be one; null when it can. */
 export function codeProblem(code: string): string | null {
-  if (code === "") return "Type the six characters from the screen.";
+  if (code === "") return "Enter the six characters shown on the projector.";
   const strange = [...code].find((character) => !codeAlphabet.includes(character));
   if (strange !== undefined) {
-    return `Codes never hold ${strange}: look again, it may be another character.`;
+    return `Codes never contain ${strange}. Check for a similar-looking character.`;
   }
-  return code.length === 6 ? null : `A code has six characters; this has ${code.length}.`;
+  return code.length === 6 ? null : `A code has six characters; this one has ${code.length}.`;
 }
 
 /** An address without its scheme, as people type it. */

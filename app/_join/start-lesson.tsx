@@ -1,5 +1,5 @@
 "use client";
-import { type ReactNode, useState } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import type { Lesson } from "@/lib/lesson/schema";
 import { Button } from "../_kit/button";
 import { TextField } from "../_kit/field";
@@ -61,6 +61,12 @@ export function useCreateLab(): CreatingLab {
   const [problem, setProblem] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
   const isHydrated = useHydrated();
+  useEffect(() => {
+    // Back from the console can restore this page as it was left, with its button disabled.
+    const onShow = (event: PageTransitionEvent) => event.persisted && setBusy(false);
+    addEventListener("pageshow", onShow);
+    return () => removeEventListener("pageshow", onShow);
+  }, []);
 
   async function create(wish: LabWish): Promise<void> {
     setBusy(true);
@@ -71,16 +77,14 @@ export function useCreateLab(): CreatingLab {
     }
     const { code, message } = made.error;
     if (code === "UNAUTHORIZED") setAsksKey(true);
-    setProblem(
-      code === "UNAUTHORIZED" ? "Only who knows this server's key may start a class here." : message,
-    );
+    setProblem(code === "UNAUTHORIZED" ? "Creating a lab on this server requires a key." : message);
     setBusy(false);
   }
 
   const keyField = asksKey && (
     <TextField
-      label="The server's key"
-      hint="Whoever runs this server has it."
+      label="Server key"
+      hint="Ask the server’s administrator."
       type="password"
       autoComplete="current-password"
       autoFocus

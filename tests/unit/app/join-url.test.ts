@@ -23,8 +23,8 @@ test("the address of any page of the lab joins, and one without a code holds non
 test("what cannot be a code is told why", () => {
   expect(codeProblem("K7Q4MX")).toBeNull();
   expect(codeProblem("")).toMatch(/six characters/);
-  expect(codeProblem("K7Q4M")).toMatch(/this has 5/);
-  expect(codeProblem("K7Q4M0")).toMatch(/never hold 0/);
+  expect(codeProblem("K7Q4M")).toMatch(/this one has 5/);
+  expect(codeProblem("K7Q4M0")).toMatch(/never contain 0/);
 });
 
 test("only http and https addresses become a QR code", () => {
