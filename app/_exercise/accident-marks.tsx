@@ -46,7 +46,7 @@ export function AccidentMarks({ count, judged, shown, onOpen }: AccidentMarksPro
             type="button"
             data-seed={seed}
             tabIndex={seed === current ? 0 : -1}
-            aria-label={`Accident ${seed} goes wrong: show its smallest story`}
+            aria-label={`Test ${seed} failed: show a minimal example`}
             aria-pressed={seed === shown}
             onClick={() => onOpen(seed)}
             className="grid h-5 place-items-center rounded-md aria-pressed:ring-2 aria-pressed:ring-text"

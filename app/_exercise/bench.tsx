@@ -148,7 +148,7 @@ export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, 
             </Button>
           )}
           <Button tone="strong" size="large" className={mainButton} onClick={goesOn ? onNext : tryIt}>
-            {goesOn ? "Next" : "Try it"}
+            {goesOn ? "Next" : "Run tests"}
           </Button>
         </div>
       </footer>
@@ -180,15 +180,15 @@ function MergeSteps({
   readonly onGo: (at: number) => void;
 }) {
   return (
-    <nav aria-label="Merges of this story" className="flex items-center gap-3 text-words">
+    <nav aria-label="Merges in this example" className="flex items-center gap-3 text-words">
       <Button size="small" disabled={at === 0} onClick={() => onGo(at - 1)}>
-        Earlier merge
+        Previous merge
       </Button>
       <span className="text-muted">
         Merge {at + 1} of {count}
       </span>
       <Button size="small" disabled={at === count - 1} onClick={() => onGo(at + 1)}>
-        Later merge
+        Next merge
       </Button>
     </nav>
   );
@@ -218,7 +218,7 @@ function Told({ played }: { readonly played: Played }) {
         <Lines of={played} />
       </div>
       <Button className="mt-3" onClick={() => void openRun()}>
-        Open it as a run
+        Open in the sandbox
       </Button>
     </details>
   );

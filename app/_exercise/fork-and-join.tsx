@@ -73,7 +73,7 @@ export function ForkAndJoin({ merge, wrong, isWall = false, isOld = false }: For
         {!isWall && (fault !== null || wrong !== null) && (
           <p className="mt-3 flex gap-2 text-words font-strong">
             <SiteIcon state="diverged" className="mt-0.5 size-5 shrink-0" />
-            {fault === null ? wrong : `No value: ${fault.why}`}
+            {fault === null ? wrong : `Your function failed: ${fault.why}`}
           </p>
         )}
       </section>
@@ -216,7 +216,7 @@ function Value({ value, before, wrong = null, isWall = false }: ValueProps) {
       ))}
       {gone.map((part) => (
         <li key={part.name} className={cx(chip, "border-dashed border-outline text-muted line-through")}>
-          <span className="sr-only">gone: </span>
+          <span className="sr-only">removed: </span>
           {part.text}
         </li>
       ))}

@@ -14,7 +14,7 @@ export function NarrowInput({
   const [wasCustom] = useState(isCustom);
   if (!isDesktop && !isCustom && !wasCustom) return <Answers {...choice} />;
   return (
-    <section className="relative h-80" aria-label="Your function, to be typed">
+    <section className="relative h-80" aria-label="Code editor">
       {editor}
     </section>
   );

@@ -150,22 +150,22 @@ export function wordsOf(item: Item): readonly { readonly atMs: number; readonly 
       return [];
     case "cut":
       return [
-        { atMs: item.atMs, text: `The network breaks${sidesIn(item.groups)}.` },
-        { atMs: item.untilMs, text: "The network is whole again." },
+        { atMs: item.atMs, text: `The network is partitioned${sidesIn(item.groups)}.` },
+        { atMs: item.untilMs, text: "The partition heals." },
       ];
     case "crash":
-      return [{ atMs: item.atMs, text: `${cityOf(item.site)} crashes, and comes back.` }];
+      return [{ atMs: item.atMs, text: `${cityOf(item.site)} crashes and restarts.` }];
     case "clock": {
       const seconds = Math.abs(item.skewMs) / 1000;
       const by = seconds >= 3_600 ? "an hour" : seconds >= 60 ? "a minute" : `${seconds} seconds`;
       const way = item.skewMs > 0 ? "fast" : "slow";
-      return [{ atMs: item.atMs, text: `The clock of ${cityOf(item.site)} is ${by} ${way}.` }];
+      return [{ atMs: item.atMs, text: `The clock in ${cityOf(item.site)} is ${by} ${way}.` }];
     }
     default:
       return [
         {
           atMs: item.atMs,
-          text: `Messages between ${cityOf(item.from)} and ${cityOf(item.to)} come twice, or late.`,
+          text: `Messages between ${cityOf(item.from)} and ${cityOf(item.to)} are duplicated or delayed.`,
         },
       ];
   }

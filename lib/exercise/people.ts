@@ -78,7 +78,7 @@ const entriesIn = (record: Json): readonly Json[] =>
   Object.entries(fieldsIn(record)).map(([field, value]) => ({ [field]: value ?? null }));
 
 const trip: People = {
-  begins: "The list says: sea.",
+  begins: "The list starts with one wish: the sea.",
   start: [{ f: "add", key, value: "sea" }],
   move: (_, { n }) => ({ f: "add", key, value: nth(places, n) }),
   does: (op) => `adds the ${brought(op)}`,
@@ -130,7 +130,7 @@ const likes: People = {
   begins: "The picture has 3 likes.",
   start: [{ f: "increment", key, by: 3 }],
   move: () => ({ f: "increment", key, by: 1 }),
-  does: () => "presses the heart",
+  does: () => "likes the picture",
   wrong({ end, deeds }) {
     if (end === 3 + deeds.length) return null;
     return `The picture had 3 likes and got ${deeds.length} more, but it shows ${end ?? 0}.`;
@@ -141,7 +141,7 @@ const party: People = {
   begins: "The plan says that Lagos brings plates.",
   start: [{ f: "patch", key, field: "lagos", value: "plates" }],
   move: (_, { city, n }) => ({ f: "patch", key, field: city, value: nth(foods, n) }),
-  does: (op) => `writes that it brings ${brought(op)}`,
+  does: (op) => `offers to bring ${brought(op)}`,
   wrong({ end, deeds }) {
     const last = new Map<string, Json>([["lagos", "plates"]]);
     for (const { op } of deeds) last.set(fieldOf(op), brought(op));
@@ -149,7 +149,7 @@ const party: People = {
     const missed = [...last].find(([city, food]) => plan[city] !== food);
     if (missed === undefined) return invented(entriesIn(end), party, deeds);
     const [city, food] = missed;
-    return `${cityOf(city as SiteId)} brings ${food}, but the plan says ${plan[city] ?? "nothing of it"}.`;
+    return `${cityOf(city as SiteId)} brings ${food}, but the plan says ${plan[city] ?? "nothing"}.`;
   },
 };
 
@@ -161,26 +161,26 @@ const cart: People = {
     if (luck[0] < 0.5 && seen.length > 0) return { f: "remove", key, value: pick(seen, luck[1]) };
     return { f: "add", key, value: nth(goods, n) };
   },
-  does: (op) => (op.f === "add" ? `puts the ${brought(op)} in` : `takes the ${brought(op)} out`),
+  does: (op) => (op.f === "add" ? `adds the ${brought(op)}` : `removes the ${brought(op)}`),
   wrong({ end, deeds }) {
     const inCart = listIn(end);
     const out = deeds.filter(({ op }) => op.f === "remove");
     const back = out.find(({ op }) => inCart.includes(brought(op)));
     if (back !== undefined) {
       const thing = brought(back.op);
-      return `${cityOf(back.city)} took the ${thing} out, but the cart has the ${thing} again.`;
+      return `${cityOf(back.city)} removed the ${thing}, but the cart has the ${thing} again.`;
     }
     const isMissing = (thing: Json) =>
       !inCart.includes(thing) && !out.some(({ op }) => brought(op) === thing);
     const lost = deeds.find(({ op }) => op.f === "add" && isMissing(brought(op)));
     if (lost !== undefined) {
       const thing = brought(lost.op);
-      return `${cityOf(lost.city)} put the ${thing} in and nobody took the ${thing} out, but the cart has no ${thing}.`;
+      return `${cityOf(lost.city)} added the ${thing}, which nobody removed, but the cart has no ${thing}.`;
     }
     const gone = ["milk", "bread", "eggs"].find(isMissing);
     return gone === undefined
       ? invented(inCart, cart, deeds)
-      : `Nobody took the ${gone} out, but the cart has no ${gone}.`;
+      : `Nobody removed the ${gone}, but the cart has no ${gone}.`;
   },
 };
 
@@ -189,7 +189,8 @@ const chat: People = {
   begins: "The chat begins with “Hello”.",
   start: [{ f: "put", key, value: [{ id: "Hello", at: 0 }] }],
   move: (shown, { city, n, clock }) => ({
-    ...{ f: "put", key },
+    f: "put",
+    key,
     value: [...listIn(shown), { id: `${cityOf(city)} ${n + 1}`, at: clock }],
   }),
   does(op) {
@@ -200,12 +201,12 @@ const chat: People = {
     const ids = idsIn(end);
     const twice = ids.find((id, at) => ids.indexOf(id) !== at);
     if (twice !== undefined)
-      return `The message “${twice}” is there ${ids.filter((id) => id === twice).length} times.`;
+      return `The message “${twice}” appears ${ids.filter((id) => id === twice).length} times.`;
     for (const { op } of deeds) {
       const [above, own] = idsIn(brought(op)).slice(-2);
       if (!ids.includes(own)) return `The message “${own}” is gone.`;
       if (ids.indexOf(above) > ids.indexOf(own))
-        return `“${own}” answers “${above}”, and now stands above it.`;
+        return `“${own}” is a reply to “${above}”, but appears before it.`;
     }
     return ids.includes("Hello") ? invented(listIn(end), chat, deeds) : "The message “Hello” is gone.";
   },
@@ -227,7 +228,7 @@ const vote: People = {
   },
   does(op) {
     const { vote: chosen, n } = fieldsIn(brought(op));
-    return `takes vote ${n} of the ${fieldOf(op)}: ${chosen}`;
+    return `records vote ${n} from the ${fieldOf(op)}: ${chosen}`;
   },
   wrong({ end, deeds }) {
     const last = new Map([["red phone", 1]]);
@@ -239,7 +240,7 @@ const vote: People = {
     if (missed === undefined) return invented(entriesIn(end), vote, deeds);
     const [phone, n] = missed;
     const shown = voteOf(end, phone);
-    return `The last vote of the ${phone} was number ${n}, and ${shown === 0 ? "none of its votes counts" : `its vote number ${shown} counts`}.`;
+    return `The last vote of the ${phone} was number ${n}, but ${shown === 0 ? "none of its votes counts" : `its vote number ${shown} counts`}.`;
   },
 };
 
@@ -254,7 +255,7 @@ const seat: People = {
     const out = sold.find((city) => city !== end);
     if (out === undefined) return null;
     const owner = sold.find((city) => city === end);
-    return `${cityOf(out)} said “the seat is yours”, and ${owner === undefined ? "nobody" : `the guest of ${cityOf(owner)}`} has it.`;
+    return `${cityOf(out)} said “the seat is yours”, but ${owner === undefined ? "nobody" : `a client in ${cityOf(owner)}`} has it.`;
   },
 };
 
@@ -263,9 +264,19 @@ const stock: People = {
   start: [{ f: "increment", key, by: 2 }],
   move: (shown) => (numberIn(shown) > 0 ? { f: "increment", key, by: -1 } : null),
   does: () => "sells a cake",
-  wrong: ({ deeds }) => (deeds.length <= 2 ? null : `${deeds.length} cakes are sold, and there were 2.`),
+  wrong: ({ deeds }) =>
+    deeds.length <= 2 ? null : `${deeds.length} cakes were sold, but there were only 2.`,
 };
 
 export const people: Readonly<Record<string, People>> = {
-  ...{ trip, parcel, auction, likes, party, cart, chat, vote, seat, stock },
+  trip,
+  parcel,
+  auction,
+  likes,
+  party,
+  cart,
+  chat,
+  vote,
+  seat,
+  stock,
 };

@@ -115,7 +115,7 @@ export function playStory(people: People, story: Story, cluster: ClusterPatch): 
 /** People look at the key in their city and write upon what they see, whatever happens to the network. */
 function play(people: People, story: Story, cluster: ClusterPatch, machines: Machines) {
   const scenario = {
-    ...{ name: "An accident", seed: story.seed, sites: [...story.sites], cluster, timeoutMs: 2_000 },
+    ...{ name: "Merge function test", seed: story.seed, sites: [...story.sites], cluster, timeoutMs: 2_000 },
     ...{ durationMs: storyMs + 500, settleMs: 30_000, network: { delayMs: story.delayMs, jitterMs: 10 } },
     timeline: story.items.flatMap(verbsOf),
   };
@@ -140,10 +140,10 @@ function play(people: People, story: Story, cluster: ClusterPatch, machines: Mac
   const end = shown[0]?.value ?? null;
   const fault = shown[0]?.fault;
   const wrong = !agree
-    ? "The cities do not agree."
+    ? "The replicas did not converge."
     : fault === undefined
       ? people.wrong({ end, deeds: [...deeds.values()] })
-      : `The function made nothing of it: ${fault}.`;
+      : `Your function failed: ${fault}.`;
   const saidYes = [...noted.values()].some(({ isSaved }) => isSaved);
   return {
     wrong,
@@ -233,7 +233,8 @@ function told(
   refused: readonly Noted[],
 ) {
   const lines: Line[] = story.items.flatMap(wordsOf);
-  for (const { city, atMs } of refused) lines.push({ atMs, text: `${cityOf(city)} asks, and hears no yes.` });
+  for (const { city, atMs } of refused)
+    lines.push({ atMs, text: `${cityOf(city)} tries to write, but the write is not acknowledged.` });
   const versionOfDeed = new Map(versions.map((version) => [version.write.opId, version]));
   const before: OpId[] = [];
   for (const [opId, { city, op, atMs }] of deeds) {

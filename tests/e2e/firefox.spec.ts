@@ -100,8 +100,8 @@ test("a merge function has the same result in Firefox, Chromium and Node", async
   const address = `${server.origin}/merge?exercise=${id}`;
   const other = await firefox.open(address);
   await page.goto(address);
-  await other.press("Try it");
-  await page.getByRole("button", { name: "Try it" }).click();
+  await other.press("Run tests");
+  await page.getByRole("button", { name: "Run tests" }).click();
 
   const cluster = clusterWith(start);
   await openForRules(cluster.app?.rules);

@@ -17,8 +17,8 @@ test("a wrong merge shows its smallest story, a right one its principle, and the
   await page.goto(`${server.origin}/merge?exercise=cart`);
   const story = page.getByRole("figure", { name: "One merge" });
   await expect(story).toContainText("but the cart has");
-  await page.getByRole("button", { name: "Try it" }).click();
-  const marks = page.getByRole("button", { name: /^Accident \d+ goes wrong/ });
+  await page.getByRole("button", { name: "Run tests" }).click();
+  const marks = page.getByRole("button", { name: /^Test \d+ failed/ });
   await expect(page.getByText("Above is a minimal example")).toBeVisible({ timeout: 60_000 });
   // Until then marks come before those that are there.
   await expect(page.getByText(/^\d+ of 200$/)).toBeVisible({ timeout: 60_000 });
@@ -63,7 +63,7 @@ test("a function that never ends costs a sentence, and the page goes on", async 
     await page.keyboard.insertText(`function merge(a, b, before) {\n${body}\n}`);
     await expect(story).toContainText(why ?? "");
   }
-  await expect(story).not.toContainText("No value");
+  await expect(story).not.toContainText("Your function failed");
   await expect(page.getByRole("region", { name: "Console output" })).toContainText("seen [1]");
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(768);
 });
@@ -87,17 +87,17 @@ test("whoever has tried three merges that cannot hold is offered what does, and 
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(`${server.origin}/merge?exercise=seat`);
-  const cure = page.getByRole("button", { name: "Ask before you sell" });
+  const cure = page.getByRole("button", { name: "Agree before selling" });
   for (const n of [0, 1, 2]) {
     await expect(cure).toBeHidden();
     await page.getByRole("radio").nth(n).check();
-    await page.getByRole("button", { name: "Try it" }).click();
+    await page.getByRole("button", { name: "Run tests" }).click();
     await expect(page.getByText(/\d+ of 200 tests fail/)).toBeVisible({ timeout: 60_000 });
   }
   const story = page.getByRole("figure", { name: "One merge" });
-  await expect(story).toContainText("said “the seat is yours”, and");
+  await expect(story).toContainText("said “the seat is yours”, but");
   await cure.click();
   await expect(page.getByText(/in \d+ of 200 tests no sale was confirmed/)).toBeVisible({ timeout: 60_000 });
   await expect(story).toBeHidden();
-  await expect(page.getByText("asks, and hears no yes").first()).toBeVisible();
+  await expect(page.getByText("the write is not acknowledged").first()).toBeVisible();
 });

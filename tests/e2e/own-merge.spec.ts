@@ -37,18 +37,18 @@ test("a class writes its merge on three laptops and a phone, one of them runs ev
   await expect(wall.getByText("0 of 4 cities have it")).toBeVisible();
 
   await expect(phone.getByRole("figure", { name: "One merge" })).toContainText("eggs");
-  const choice = phone.getByRole("radio", { name: /^All, but what a or b took out/ });
+  const choice = phone.getByRole("radio", { name: /^Everything that neither side removed/ });
   await choice.check();
-  await phone.getByRole("button", { name: "Try it" }).click();
+  await phone.getByRole("button", { name: "Run tests" }).click();
   const editor = writer.getByRole("textbox", { name: "Your function" });
   await editor.click();
   await writer.keyboard.press("ControlOrMeta+a");
   await writer.keyboard.insertText(`function merge(a, b, before) {\n${right}\n}`);
   await writer.keyboard.press("ControlOrMeta+Enter");
-  await expect(phone.getByText("200 of 200.")).toBeVisible(judged);
-  await expect(writer.getByText("200 of 200.")).toBeVisible(judged);
-  await beginner.getByRole("button", { name: "Try it" }).click();
-  await expect(beginner.getByText(/of 200 accidents go wrong/)).toBeVisible(judged);
+  await expect(phone.getByText("All 200 tests pass.")).toBeVisible(judged);
+  await expect(writer.getByText("All 200 tests pass.")).toBeVisible(judged);
+  await beginner.getByRole("button", { name: "Run tests" }).click();
+  await expect(beginner.getByText(/of 200 tests fail/)).toBeVisible(judged);
   await expect(wall.getByText("2 of 4 cities have it")).toBeVisible();
 
   // What was typed and what was chosen do the same with all accidents: to the class it is one function.
@@ -57,7 +57,7 @@ test("a class writes its merge on three laptops and a phone, one of them runs ev
   await phone.reload();
   await expect(choice).toBeChecked();
   await pressNext(teacher);
-  await expect(headline).toContainText("Only the past can tell.");
+  await expect(headline).toContainText("Only the history can tell you which.");
 
   await pressNext(teacher);
   await expect(now.getByRole("heading")).toHaveText("3 Your merge runs");
