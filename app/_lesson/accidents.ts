@@ -53,14 +53,14 @@ function linePhrase(act: Act, at: number): Phrase {
       unit: "s",
       value: line.afterMs / 1000,
       range: [0, 600],
-      label: at === 0 ? "After they begin" : "After what came before",
+      label: at === 0 ? "Delay after the class starts" : "Delay after the previous step",
       change: (value) => withLine({ ...line, afterMs: value * 1000 }),
     },
     {
       kind: "one",
-      label: "And not before",
+      label: "Also wait for",
       options: [
-        { text: "It waits for nobody", isOn: line.when === undefined, act: withLine(without(line)) },
+        { text: "Nothing else", isOn: line.when === undefined, act: withLine(without(line)) },
         {
           text: waitWords(line.when ?? onceBegun.when),
           isOn: line.when !== undefined,
@@ -70,16 +70,18 @@ function linePhrase(act: Act, at: number): Phrase {
     },
     {
       kind: "more",
-      label: "Something else after it",
+      label: "Add a step after this one",
       controls: [{ kind: "deeds", deeds: next(act, at + 1) }],
     },
     {
       kind: "deeds",
-      deeds: [{ text: "Take it out", act: changed(act, { break: act.break.filter((_, i) => i !== at) }) }],
+      deeds: [
+        { text: "Remove this step", act: changed(act, { break: act.break.filter((_, i) => i !== at) }) },
+      ],
     },
   ];
   return {
-    ask: `What happens, number ${at + 1}?`,
+    ask: `What happens in step ${at + 1}?`,
     words: `${happens}${line.byHand === undefined ? "" : " by hand"}${later}`,
     controls,
   };
@@ -146,5 +148,6 @@ function without({ when: _, ...line }: BreakVerb): BreakVerb {
 }
 
 function waitWords(when: BreakVerb["when"]): string {
-  return `${when?.saved ?? 1} were saved, by ${when?.fromCities ?? 1} cities`;
+  const { saved = 1, fromCities = 1 } = when ?? {};
+  return `${saved} acknowledged ${saved === 1 ? "write" : "writes"} from ${fromCities} ${fromCities === 1 ? "city" : "cities"}`;
 }

@@ -103,8 +103,10 @@ function OneControl({ control, lang, onChange, onDone }: ControlProps) {
     case "number":
       return <OwnNumber control={control} onChange={onChange} />;
     case "deeds":
+      if (control.deeds.length === 0) return null;
       return (
-        <div className="flex flex-wrap gap-x-4 gap-y-1 px-3 py-1.5">
+        <div className="flex flex-wrap gap-x-4 gap-y-1 px-3 py-1.5 lg:px-4">
+          {control.label !== undefined && <p className="w-full text-note text-muted">{control.label}</p>}
           {control.deeds.map(({ text, act }) => (
             <button
               key={text}

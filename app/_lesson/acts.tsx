@@ -19,7 +19,8 @@ export function ActList({
 }: {
   readonly acts: Lesson["acts"];
   readonly lang: string;
-  readonly at: number;
+  /** Null while no act is selected. */
+  readonly at: number | null;
   readonly isAdding: boolean;
   readonly onChoose: (at: number) => void;
   readonly onAdd: () => void;
@@ -88,7 +89,7 @@ export function ActPlace({
         Move down
       </Button>
       <Button tone="quiet" onClick={() => change({ do: "remove", at })}>
-        Take this act out
+        Remove this act
       </Button>
     </p>
   );
@@ -109,7 +110,7 @@ export function AddAct({
     .map(({ id, lesson }) => ({ ...lesson, id, lang: languageOf(lesson) ?? "en" }));
   return (
     <div className="text-words tracking-normal text-text">
-      <ActRow act={newAct} title="An act of your own" lang="en" onAdd={onAdd} />
+      <ActRow act={newAct} title="New act" lang="en" onAdd={onAdd} />
       {[...own, ...bundled].map(({ id, name, lang, acts }) => (
         <section key={id} aria-labelledby={`from-${id}`} className="mt-5">
           <h2 id={`from-${id}`} lang={lang} dir="auto" className="text-note text-muted">

@@ -33,6 +33,12 @@ export type LessonChange =
   | { readonly do: "remove"; readonly at: number }
   | { readonly do: "name"; readonly name: string }
   | { readonly do: "lang"; readonly lang: string }
+  | {
+      readonly do: "list";
+      readonly field: "topics" | "objectives";
+      readonly items: string[];
+      readonly typing?: string;
+    }
   /** The whole file was written anew. */
   | { readonly do: "file"; readonly text: string }
   | { readonly do: "discard-invalid" }
@@ -104,6 +110,8 @@ export function changedDraft(draft: Draft, change: LessonChange): Draft {
       return to({ ...lesson, name: change.name }, at, "name");
     case "lang":
       return to({ ...lesson, lang: change.lang });
+    case "list":
+      return to({ ...lesson, [change.field]: change.items }, at, change.typing);
     case "file": {
       const read = readSource(change.text);
       const next = read.ok

@@ -20,6 +20,7 @@ import type { KeptLesson } from "./kept";
 import { linkOf, linkTo } from "./link";
 import { titleChars } from "./phrase";
 import { sentencesOf } from "./sentences";
+import { TopicsAndObjectives } from "./topics-and-objectives";
 import { TrialPanel } from "./trial-panel";
 import { isUnparsed } from "./unparsed";
 import { useAutosave } from "./use-autosave";
@@ -30,8 +31,8 @@ const Rehearsal = later(async () => (await import("../_replay/rehearsal")).Rehea
 const bar =
   "inline-flex min-h-11 items-center rounded-[0.875rem] bg-surface px-4 text-base font-city whitespace-nowrap inset-ring-[1.5px] inset-ring-outline hover:bg-sunken aria-pressed:bg-text aria-pressed:text-canvas";
 
-/** What stands in the middle: the act, all acts that could be added, or the file. */
-type View = "act" | "add" | "file";
+/** What stands in the middle: the act, all acts that could be added, the topics and objectives, or the file. */
+type View = "act" | "add" | "topics" | "file";
 
 /** A lesson as a run of show: each act read aloud and changed where it stands, and tried while it is made. */
 export function Editor({
@@ -133,9 +134,8 @@ export function Editor({
         </header>
         {from === "somebody" && hasLesson && !isChanged && (
           <p className="mt-4 text-words text-muted">
-            Somebody else made this lesson:{" "}
-            {lesson.acts.length === 1 ? "1 act" : `${lesson.acts.length} acts`}, {lesson.minutes} minutes.
-            Look at it, change it. Nothing begins before you start it with your class.
+            Opened from a link or file: {lesson.acts.length === 1 ? "1 act" : `${lesson.acts.length} acts`},{" "}
+            {lesson.minutes} minutes. You can review and edit it before you start it with your class.
           </p>
         )}
         <div role="status" className="grid gap-2 not-empty:mt-4">
@@ -154,7 +154,9 @@ export function Editor({
         <div className="mt-7 grid flex-1 grid-cols-[minmax(0,1fr)] gap-x-10.5 gap-y-6 pb-8 lg:grid-cols-[14.75rem_minmax(0,1fr)]">
           <div className={hasLesson ? undefined : "invisible max-lg:hidden"}>
             <ActList
-              {...{ acts: lesson.acts, lang, at }}
+              acts={lesson.acts}
+              lang={lang}
+              at={view === "topics" ? null : at}
               isAdding={view === "add"}
               onChoose={(next) => {
                 setView("act");
@@ -162,7 +164,15 @@ export function Editor({
               }}
               onAdd={() => setView(view === "add" ? "act" : "add")}
             />
-            <p className="mt-4 px-4 text-label text-muted">{lesson.minutes} minutes in all.</p>
+            <button
+              type="button"
+              aria-pressed={view === "topics"}
+              className={`${bar} mt-2`}
+              onClick={() => setView(view === "topics" ? "act" : "topics")}
+            >
+              Topics and objectives
+            </button>
+            <p className="mt-4 px-4 text-label text-muted">{lesson.minutes} minutes in total.</p>
             <LanguageField lang={lang} onChange={(next) => change({ do: "lang", lang: next })} />
           </div>
           <article className="max-w-[43.75rem] text-lead leading-[1.42] tracking-[-0.02em] text-muted lg:text-[1.6875rem]">
@@ -171,6 +181,7 @@ export function Editor({
                 {fileNotices}
               </FileView>
             )}
+            {view === "topics" && <TopicsAndObjectives lesson={lesson} lang={lang} onChange={change} />}
             {view === "add" &&
               (lesson.acts.length < actsMost ? (
                 <AddAct

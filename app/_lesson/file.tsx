@@ -38,7 +38,7 @@ const shownMost = 6;
 
 /** Leaves out the list of allowed values, which can be long: the menu of the sentence has it. Types are no words either. */
 const shortly = ({ expected }: Problem) =>
-  expected.replace(/, one of .*$/s, "").replace(/^expected \w+, found nothing$/, "nothing stands there");
+  expected.replace(/, one of .*$/s, "").replace(/^expected \w+, found nothing$/, "this field is missing");
 
 /** The fields of a file that were invalid. */
 export function Problems({ problems }: { readonly problems: readonly Problem[] }) {
@@ -47,9 +47,7 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
   return (
     <Notice
       look="warn"
-      title={
-        problems.length === 1 ? "One place could not be read" : `${problems.length} places could not be read`
-      }
+      title={problems.length === 1 ? "One field is invalid" : `${problems.length} fields are invalid`}
     >
       <ul>
         {problems.slice(0, shownMost).map((problem) => (
@@ -67,16 +65,23 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
   );
 }
 
+/** Labels for the fields whose key is not self-explanatory. */
 const parts: Readonly<Record<string, string>> = {
-  ...{ name: "the lesson's name", minutes: "how long it takes", lang: "its language", id: "its id" },
-  ...{ title: "its title", cluster: "its system", cities: "how many cities", task: "what everybody does" },
-  ...{ say: "what you say", predict: "the question", answers: "the answers", truth: "which answer is true" },
-  whyNot: "why an answer is wrong",
-  ...{ break: "what breaks", seeMs: "how long they watch", result: "what the screen shows" },
-  ...{ expect: "what it promises", traffic: "the world's customers", acts: "the acts" },
+  name: "lesson name",
+  minutes: "duration",
+  lang: "language",
+  say: "speaker notes",
+  predict: "prediction",
+  ask: "question",
+  truth: "correct answer",
+  whyNot: "explanations of wrong answers",
+  break: "faults",
+  seeMs: "observation time",
+  expect: "expectations",
+  traffic: "background traffic",
 };
 
-/** Where a mistake is, as a person would say it: "Act 3, the question, the answers". */
+/** Where a mistake is, as a person would say it: "Act 3, prediction, answers". */
 export function placeWords({ path }: Pick<Problem, "path">): string {
   const [first, at, ...rest] = stepsOf(path);
   if (first !== "acts" || typeof at !== "number") return partOf(first);
@@ -85,4 +90,4 @@ export function placeWords({ path }: Pick<Problem, "path">): string {
   );
 }
 
-const partOf = (step: string | number | undefined) => parts[String(step)] ?? String(step ?? "the lesson");
+const partOf = (step: string | number | undefined) => parts[String(step)] ?? String(step ?? "lesson");

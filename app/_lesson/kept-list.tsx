@@ -2,39 +2,65 @@
 import { useState } from "react";
 import { languageOf } from "@/lib/lesson/schema";
 import { LessonRow } from "../_join/lesson-row";
+import { ConfirmButton } from "../_kit/confirm";
 import { forgetLesson, type KeptLesson, keptLessons } from "./kept";
+import { isUnparsed } from "./unparsed";
 
 /** What was made or used on this machine, before everything else. */
 export function KeptList() {
   const [kept, setKept] = useState<readonly KeptLesson[]>(keptLessons);
   if (kept.length === 0) return null;
+  function remove(id: string): void {
+    forgetLesson(id);
+    setKept(keptLessons());
+  }
   return (
-    <ul aria-label="Made on this machine" className="mb-8 border-b border-line">
-      {kept.map(({ id, lesson }) => (
-        <LessonRow
-          key={id}
-          lesson={lesson}
-          lang={languageOf(lesson) ?? "en"}
-          title={lesson.name}
-          line={lesson.acts.map(({ title }) => title).join(", ")}
-          minutes={lesson.minutes}
-          acts={lesson.acts.length}
-        >
-          <a href={`/lesson?kept=${id}`} aria-label={`Change “${lesson.name}”`}>
-            Change it
-          </a>
-          <button
-            type="button"
-            aria-label={`Forget “${lesson.name}”`}
-            onClick={() => {
-              forgetLesson(id);
-              setKept(keptLessons());
-            }}
-          >
-            Forget it
-          </button>
-        </LessonRow>
+    <ul aria-label="Your lessons" className="mb-8 border-b border-line">
+      {kept.map((draft) => (
+        <DraftRow key={draft.id} draft={draft} onDelete={() => remove(draft.id)} />
       ))}
     </ul>
+  );
+}
+
+function DraftRow({ draft, onDelete }: { readonly draft: KeptLesson; readonly onDelete: () => void }) {
+  const { id, lesson } = draft;
+  const actions = (
+    <>
+      <a href={`/lesson?kept=${id}`} aria-label={`Edit “${lesson.name}”`}>
+        Edit
+      </a>
+      <div>
+        <ConfirmButton
+          text="Delete"
+          tone="quiet"
+          size="small"
+          label={`Delete “${lesson.name}”`}
+          question={`Delete “${lesson.name}”?`}
+          explain="It is removed from this browser. Files and links that you made from it still work."
+          confirm="Delete"
+          onConfirm={onDelete}
+        />
+      </div>
+    </>
+  );
+  if (isUnparsed(draft))
+    return (
+      <li className="flex items-center gap-4 border-t border-line py-3.5 text-note [&>a]:underline">
+        <b className="flex-1 text-says font-strong">{lesson.name}</b>
+        {actions}
+      </li>
+    );
+  return (
+    <LessonRow
+      lesson={lesson}
+      lang={languageOf(lesson) ?? "en"}
+      title={lesson.name}
+      line={lesson.acts.map(({ title }) => title).join(", ")}
+      minutes={lesson.minutes}
+      acts={lesson.acts.length}
+    >
+      {actions}
+    </LessonRow>
   );
 }

@@ -30,7 +30,7 @@ export function LessonEntry() {
     addEventListener("hashchange", read);
     return () => removeEventListener("hashchange", read);
   }, []);
-  if (wanted === null) return <Opening title="A lesson of your own" />;
+  if (wanted === null) return <Opening title="Lesson editor" />;
   if (wanted.ok) return <Editor {...wanted.value} />;
   return (
     <MessagePage
@@ -73,7 +73,8 @@ async function lessonWanted(): Promise<Result<Wanted, string>> {
     return found === undefined
       ? {
           ok: false,
-          error: "This browser does not have it any more. Whoever made it may have saved it as a file.",
+          error:
+            "This lesson is not stored in this browser. Ask its author for the file, or for a link made with Copy link.",
         }
       : ok(own(found));
   }

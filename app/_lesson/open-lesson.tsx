@@ -18,7 +18,7 @@ export function OpenLesson() {
     <div className="mt-6">
       <p className="flex flex-wrap gap-3">
         <a href="/lesson" className={buttonClass("plain", "large")}>
-          Begin with none
+          New lesson
         </a>
         <label
           htmlFor={id}

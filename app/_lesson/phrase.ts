@@ -48,7 +48,11 @@ export type Control =
       readonly change: (value: number) => Act;
     }
   /** Things that are done at once, and close the menu. */
-  | { readonly kind: "deeds"; readonly deeds: readonly { readonly text: string; readonly act: Act }[] }
+  | {
+      readonly kind: "deeds";
+      readonly label?: string;
+      readonly deeds: readonly { readonly text: string; readonly act: Act }[];
+    }
   /** What is rarely needed, one tap away. */
   | { readonly kind: "more"; readonly label: string; readonly controls: readonly Control[] };
 

@@ -68,8 +68,8 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
           runs.length === 0
             ? undefined
             : count === 0
-              ? "no run makes this true"
-              : `true in ${count} of ${runs.length} runs`,
+              ? "not correct in any run"
+              : `correct in ${count} of ${runs.length} runs`,
         change: (text) => asking({ answers: answers.map((each, n) => (n === i ? text : each)) }),
       };
     }),
@@ -77,12 +77,12 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
       kind: "deeds",
       deeds: [
         ...(answers.length < answersMost
-          ? [{ text: "One more answer", act: answering([...answers, "Something else"]) }]
+          ? [{ text: "Add an answer", act: answering([...answers, "Something else"]) }]
           : []),
         ...(answers.length > answersLeast
-          ? [{ text: "One answer less", act: answering(answers.slice(0, -1)) }]
+          ? [{ text: "Remove the last answer", act: answering(answers.slice(0, -1)) }]
           : []),
-        { text: "Ask nothing", act: { ...act, predict: null } },
+        { text: "Remove the question", act: { ...act, predict: null } },
       ],
     },
     {
@@ -99,7 +99,7 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
     },
     {
       kind: "more",
-      label: "What makes an answer true",
+      label: "When each answer is correct",
       controls: truth.upTo.map((bound, i) => ({
         kind: "number",
         label: `${answers[i]}: up to`,
@@ -154,8 +154,12 @@ const aWhile = (measured: number) => measured >= 1000;
 /** What an act can be asked for, with a question that works as it stands. */
 export const askedMeasures: Readonly<Record<MeasureName, Asked>> = {
   lostShare: {
-    ...{ ...percent, about: "Whether saved votes are lost", isSeen: some, isLoss: true },
-    ...{ seen: "votes are lost", unseen: "no vote is lost" },
+    ...percent,
+    about: "Whether saved votes are lost",
+    isSeen: some,
+    isLoss: true,
+    seen: "votes are lost",
+    unseen: "no vote is lost",
     question: {
       ask: "Will every saved vote still be there?",
       answers: ["Yes, all of them", "No, a few are lost", "No, all are lost"],
@@ -163,20 +167,28 @@ export const askedMeasures: Readonly<Record<MeasureName, Asked>> = {
     },
   },
   lostBySide: {
-    ...{ ...plain, about: "Which half loses votes", isSeen: some, isLoss: true },
-    ...{ seen: "one half loses its votes", unseen: "neither half loses a vote" },
+    ...plain,
+    about: "Which side of a partition loses votes",
+    isSeen: some,
+    isLoss: true,
+    seen: "one side loses its votes",
+    unseen: "neither side loses a vote",
     question: {
-      ask: "Both halves go on voting. Which votes count when they meet again?",
-      answers: ["All of them", "Those of one half", "None of them"],
+      ask: "Both sides keep voting. Which votes count after the partition heals?",
+      answers: ["All of them", "Only one side’s", "None of them"],
       truth: { metric: "lostBySide", upTo: [0, 2, 3] },
     },
   },
   downMs: {
-    ...{ ...time, about: "How long nobody can write", isSeen: aWhile, isLoss: false },
-    ...{ seen: "nobody can write for a while", unseen: "somebody can always write" },
+    ...time,
+    about: "How long the downtime lasts",
+    isSeen: aWhile,
+    isLoss: false,
+    seen: "writes are unavailable for a while",
+    unseen: "downtime stays under a second",
     question: {
-      ask: "For how long can nobody write?",
-      answers: ["Not at all", "A few seconds", "Until somebody comes"],
+      ask: "How long will writes be unavailable?",
+      answers: ["Not at all", "A few seconds", "Until an operator steps in"],
       truth: { metric: "downMs", upTo: [1000, 12_000, 3_600_000] },
     },
   },
@@ -188,60 +200,83 @@ export const askedMeasures: Readonly<Record<MeasureName, Asked>> = {
     seen: "a replica is promoted",
     unseen: "no replica is promoted",
     question: {
-      ask: "How long until a replica takes over?",
+      ask: "How long until a replica is promoted?",
       answers: ["Almost at once", "A few seconds", "Much longer"],
       truth: { metric: "failoverMs", upTo: [1500, 12_000, 3_600_000] },
     },
   },
   customersWaitMs: {
-    ...{ ...time, about: "How long customers wait", isSeen: aWhile, isLoss: false },
-    ...{ seen: "customers wait", unseen: "no customer waits" },
+    ...time,
+    about: "How long clients wait",
+    isSeen: aWhile,
+    isLoss: false,
+    seen: "clients wait",
+    unseen: "no client waits",
     question: {
-      ask: "How long does a customer wait for the next answer?",
+      ask: "How long does a client wait for a response?",
       answers: ["Not at all", "A few seconds", "Much longer"],
       truth: { metric: "customersWaitMs", upTo: [1000, 12_000, 3_600_000] },
     },
   },
   sidesThatSaved: {
-    ...{ ...plain, about: "Which half can go on", isSeen: (sides) => sides > 1, isLoss: false },
-    ...{ seen: "both halves can save", unseen: "not both halves can save" },
+    ...plain,
+    about: "Which side of a partition stays available",
+    isSeen: (sides) => sides > 1,
+    isLoss: false,
+    seen: "both sides accept writes",
+    unseen: "at most one side accepts writes",
     question: {
-      ask: "Which half can still save votes?",
+      ask: "Which side can still save votes?",
       answers: ["Neither", "Only one", "Both"],
       truth: { metric: "sidesThatSaved", upTo: [0, 1, 2] },
     },
   },
   staleShare: {
-    ...{ ...percent, about: "Whether somebody reads old data", isSeen: some, isLoss: true },
-    ...{ seen: "somebody reads old data", unseen: "everybody reads the newest data" },
+    ...percent,
+    about: "Whether there are stale reads",
+    isSeen: some,
+    isLoss: true,
+    seen: "some reads are stale",
+    unseen: "no read is stale",
     question: {
-      ask: "Does everybody see what was saved last?",
-      answers: ["Yes, always", "No, some see old data"],
+      ask: "Will every read return the latest write?",
+      answers: ["Yes, always", "No, some reads are stale"],
       truth: { metric: "staleShare", upTo: [0, 1] },
     },
   },
   refusedShare: {
-    ...{ ...percent, about: "Whether anybody is refused", isSeen: some, isLoss: false },
-    ...{ seen: "somebody is refused", unseen: "nobody is refused" },
+    ...percent,
+    about: "Whether requests are rejected",
+    isSeen: some,
+    isLoss: false,
+    seen: "some requests are rejected",
+    unseen: "no request is rejected",
     question: {
-      ask: "Is anybody told no?",
-      answers: ["No, all are served", "Yes, some are refused"],
+      ask: "Will any request be rejected?",
+      answers: ["No, all are served", "Yes, some are rejected"],
       truth: { metric: "refusedShare", upTo: [0, 1] },
     },
   },
   failovers: {
-    ...{ ...plain, about: "Whether another city takes over", isSeen: some, isLoss: false },
-    ...{ seen: "another city takes over", unseen: "nobody takes over" },
+    ...plain,
+    about: "How many failovers happen",
+    isSeen: some,
+    isLoss: false,
+    seen: "a failover happens",
+    unseen: "no failover happens",
     question: {
-      ask: "How often does another city take over?",
+      ask: "How often will the cluster fail over?",
       answers: ["Never", "Once", "Again and again"],
       truth: { metric: "failovers", upTo: [0, 1, 1000] },
     },
   },
   answeredWithin1sShare: {
-    ...{ ...percent, about: "Who gets an answer within a second", isLoss: false },
+    ...percent,
+    about: "Who gets a response within a second",
+    isLoss: false,
     isSeen: (share) => share < 0.95,
-    ...{ seen: "somebody waits for an answer", unseen: "everybody has an answer at once" },
+    seen: "some clients wait over a second",
+    unseen: "responses arrive within a second",
     question: {
       ask: "Who still gets “saved” within a second?",
       answers: ["Nobody", "Some", "Everybody"],

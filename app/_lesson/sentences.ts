@@ -7,6 +7,7 @@ import { groupsBy, whoWrites } from "../_presets/questions";
 import { accidentSentence } from "./accidents";
 import { changed, type Option, type Phrase, type Sentence, textChars, titleChars } from "./phrase";
 import { questionSentence, type Runs } from "./question";
+import { takeawaySentence } from "./takeaway";
 
 /** An act read aloud, from its system to what the wall shows in the end. */
 export function sentencesOf(act: Act, runs: Runs): readonly Sentence[] {
@@ -35,27 +36,28 @@ function systemSentence(act: Act): Sentence {
         const least = sitesAtLeast({ preset: name }) ?? 1;
         const cities = act.cities === undefined ? undefined : Math.max(act.cities, least);
         return {
-          ...{ text, isOn: text === systemWords(act.cluster) },
+          text,
+          isOn: text === systemWords(act.cluster),
           act: changed(act, { cluster: { preset: name }, cities }),
         };
       }),
     })),
   };
-  if (act.cluster.preset === "single") return ["One city keeps everything: ", system, "."];
+  if (act.cluster.preset === "single") return ["One city stores all the data: ", system, "."];
   const least = sitesAtLeast(act.cluster) ?? 1;
   const cityWords = (count: number | undefined) =>
     count === undefined ? "everybody" : `${numbers[count] ?? count} cities`;
   const cities: Phrase = {
-    ask: "How many cities keep the data?",
+    ask: "How many cities store the data?",
     words: capital(cityWords(act.cities)),
     controls: [
       {
         kind: "one",
-        label: "The rest of the class are their customers",
+        label: "The rest of the class are clients",
         options: [undefined, ...new Set([...usualCities, act.cities ?? 2])].map((count): Option => {
           const option = { text: capital(cityWords(count)), isOn: count === act.cities };
           return (count ?? least) < least
-            ? { ...option, act: null, why: `This system needs ${least}.` }
+            ? { ...option, act: null, why: `This system needs at least ${least}.` }
             : { ...option, act: changed(act, { cities: count }) };
         }),
       },
@@ -69,10 +71,10 @@ const tasks: Readonly<Record<Act["task"]["do"], string>> = {
   write: "writes",
   book: "books a seat",
   cart: "fills a cart",
-  merge: "writes a merge",
+  merge: "writes a merge function",
   none: "watches",
 };
-const wherebouts = { route: "Wherever the application sends them", site: "In their own city" } as const;
+const wherebouts = { route: "Wherever the application routes them", site: "In their own city" } as const;
 
 function taskSentence(act: Act): Sentence {
   const { task } = act;
@@ -105,13 +107,13 @@ function taskSentence(act: Act): Sentence {
   };
   if (task.do === "none") return ["Everybody ", deed, "."];
   const ask: Phrase = {
-    ask: "What are they asked?",
-    words: task.ask === "" ? "say what" : task.ask,
+    ask: "What is the prompt?",
+    words: task.ask === "" ? "add a prompt" : task.ask,
     isOwn: true,
     controls: [
       {
         kind: "text",
-        label: "On every phone",
+        label: "Prompt on students’ phones",
         value: task.ask,
         most: textChars,
         mayBeEmpty: true,
@@ -123,15 +125,17 @@ function taskSentence(act: Act): Sentence {
 }
 
 const says = {
-  predict: "With the question",
-  break: "When it breaks",
-  see: "While they watch",
+  predict: "During the prediction",
+  break: "When the fault starts",
+  see: "While the class watches",
   explain: "With the result",
 } as const;
 
 function sayPhrase(act: Act): Phrase {
   return {
-    ...{ ask: "What do you say?", words: `“${act.say.break}”`, isOwn: true },
+    ask: "What do you say?",
+    words: `“${act.say.break}”`,
+    isOwn: true,
     controls: (["predict", "break", "see", "explain"] as const).map((step) => ({
       kind: "text",
       label: says[step],
@@ -143,19 +147,19 @@ function sayPhrase(act: Act): Phrase {
 }
 
 const results: Readonly<Record<Act["result"], string>> = {
-  failover: "who could write",
-  merge: "what became of every vote",
-  systems: "what each system cost",
+  failover: "the failover timeline",
+  merge: "how the writes were merged",
+  systems: "a comparison of systems",
 };
 
 function endSentences(act: Act): readonly Sentence[] {
   const pause: Phrase = {
-    ask: "How long do they watch?",
+    ask: "How long does the class watch?",
     words: `${act.seeMs / 1000} s`,
     controls: [
       {
         kind: "number",
-        label: "They watch for",
+        label: "Observation time",
         unit: "s",
         value: act.seeMs / 1000,
         range: [0, 600],
@@ -164,32 +168,34 @@ function endSentences(act: Act): readonly Sentence[] {
     ],
   };
   const heals = [
-    [true, "everything is healed"],
-    [false, "nothing is healed"],
+    [true, "all faults are healed"],
+    [false, "the faults remain"],
   ] as const;
   const heal: Phrase = {
-    ask: "What is healed?",
+    ask: "Are the faults healed?",
     words: heals.find(([value]) => value === act.heal)?.[1] ?? "",
     controls: [
       {
         kind: "one",
         label: "Then",
         options: heals.map(([value, text]) => ({
-          ...{ text, isOn: value === act.heal },
+          text,
+          isOn: value === act.heal,
           act: changed(act, { heal: value }),
         })),
       },
     ],
   };
   const result: Phrase = {
-    ask: "What does the screen show?",
+    ask: "What does the projector show?",
     words: results[act.result],
     controls: [
       {
         kind: "one",
-        label: "The screen shows",
+        label: "The projector shows",
         options: Object.entries(results).map(([shown, text]) => ({
-          ...{ text, isOn: shown === act.result },
+          text,
+          isOn: shown === act.result,
           act: { ...act, result: shown as Act["result"] },
         })),
       },
@@ -201,7 +207,7 @@ function endSentences(act: Act): readonly Sentence[] {
     controls: [
       {
         kind: "number",
-        label: "In class it takes",
+        label: "Duration in class",
         unit: "min",
         value: act.minutes,
         range: [1, 180],
@@ -224,7 +230,8 @@ function endSentences(act: Act): readonly Sentence[] {
     ],
   };
   return [
-    ["After ", pause, " ", heal, ", and the screen shows ", result, "."],
+    ["After ", pause, " ", heal, ", and the projector shows ", result, "."],
+    takeawaySentence(act),
     ["“", title, "” takes ", minutes, "."],
   ];
 }

@@ -36,12 +36,12 @@ export function TrialPanel({
   const facts = useMemo(() => (shown === null ? null : mapOf([], shown.picture)), [shown]);
   return (
     <aside
-      aria-label="Tried out"
+      aria-label="Simulation results"
       className="flex flex-col gap-7 border-line bg-surface px-6 pt-7 pb-6 max-lg:border-t lg:min-h-0 lg:overflow-y-auto lg:border-l lg:px-8 lg:pt-9"
     >
       {problem !== null ? (
         <section role="alert">
-          <h2 className="text-lead font-strong tracking-[-0.03em]">No class can play this</h2>
+          <h2 className="text-lead font-strong tracking-[-0.03em]">This act cannot run</h2>
           <p className="mt-2 text-words text-muted">{problem}</p>
         </section>
       ) : (
@@ -49,15 +49,15 @@ export function TrialPanel({
       )}
       {shown !== null && facts !== null && problem === null && (
         <section>
-          <h2 className="mb-3.5 text-lead font-strong tracking-[-0.03em]">What they see</h2>
+          <h2 className="mb-3.5 text-lead font-strong tracking-[-0.03em]">What the class sees</h2>
           <ServedStrip served={shown.served} className="h-11.5 w-full" />
           <p className="mt-1 text-caption text-muted">{availabilityLabel}</p>
           <p className="mt-3 text-words text-muted">
             {shown.downMs < 100 ? (
-              "Somebody can always write"
+              "No downtime"
             ) : (
               <>
-                <b className="font-strong text-text">{seconds(shown.downMs)}</b> nobody can write
+                <b className="font-strong text-text">{seconds(shown.downMs)}</b> of downtime
               </>
             )}
             <button
@@ -65,7 +65,7 @@ export function TrialPanel({
               className="float-right font-city text-text underline decoration-outline underline-offset-4"
               onClick={onWatch}
             >
-              Watch it
+              Watch a run
             </button>
           </p>
           <div className="mt-3 h-42 overflow-hidden rounded-2xl bg-canvas text-note">
@@ -95,7 +95,7 @@ function Counted({
   return (
     <section aria-busy={!isOver}>
       <h2 className="text-lead font-strong tracking-[-0.03em]">
-        {isOver ? `Played ${runsMost} times by bots` : "Bots are playing it"}
+        {isOver ? `Simulated ${runsMost} times with bots` : "Simulating with bots…"}
       </h2>
       <p
         className="mt-2.5 mb-3 text-2xl leading-tight font-semibold tracking-[-0.02em]"
@@ -104,7 +104,8 @@ function Counted({
         <strong className="mr-1.5 text-[4rem] leading-none font-strong tracking-[-0.05em]">
           {runs.length === 0 ? "…" : told}
         </strong>
-        {runs.length > 0 && `${told === 1 ? "time" : "times"} ${count === 0 ? asked.unseen : asked.seen}`}
+        {runs.length > 0 &&
+          `${told === 1 ? "run" : "runs"} in which ${count === 0 ? asked.unseen : asked.seen}`}
       </p>
       <Marks seen={seen} isLoss={asked.isLoss} />
       {runs.length > 0 && <Truth act={act} runs={runs} lang={lang} />}
@@ -174,10 +175,10 @@ function Truth({ act, runs, lang }: { readonly act: Act; readonly runs: Runs; re
           {right.map(({ count, answer }, i) => (
             <span key={answer}>
               {i > 0 && ", "}
-              {quoted(answer)} is right {count} times
+              {quoted(answer)} is right in {count} of the runs
             </span>
           ))}
-          {none > 0 && `, and ${none} times no answer is`}.
+          {none > 0 && `, and no answer is right in ${none}`}.
         </>
       )}
     </p>
@@ -191,7 +192,7 @@ function Broken({ runs }: { readonly runs: Runs }) {
   if (first === undefined) return null;
   return (
     <p className="mt-3 text-words">
-      In {broken.length} of {runs.length} runs it does not show what its file promises:{" "}
+      In {broken.length} of {runs.length} runs this expectation in the lesson file fails:{" "}
       <code translate="no" className="text-note">
         {JSON.stringify(first)}
       </code>
@@ -216,8 +217,11 @@ export function adviceFor(act: Act, seen: number): Advice | null {
   const cut = { do: "partition", groups: [["$leader"]], afterMs, when } as const;
   const lines = act.break.map((line) => (line === crash ? { ...line, afterMs: 5000 } : line));
   return {
-    why: seen === 0 ? "It has copied in time." : `In ${seen} of ${runsMost} runs only.`,
-    cure: "Cut the leader off first",
+    why:
+      seen === 0
+        ? "Every write is replicated before the crash."
+        : `Only ${seen} of ${runsMost} runs lose a write.`,
+    cure: "Cut off the primary first",
     act: changed(act, { break: [...lines.slice(0, at), cut, ...lines.slice(at)] as Act["break"] }),
   };
 }

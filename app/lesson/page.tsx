@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { LessonEntry } from "../_lesson/lesson-entry";
 
-export const metadata: Metadata = { title: "A lesson of your own" };
+export const metadata: Metadata = { title: "Lesson editor" };
 
 /** Where a teacher changes a lesson, or makes one. */
 export default function OwnLesson() {

@@ -1,3 +1,5 @@
+import { takeawayFor } from "../glossary/glossary";
+import { findTerm } from "../glossary/lookup";
 import { err, ok, type Result } from "../kernel/result";
 import { type Problem, stepsOf } from "../scenario/problem";
 import { lessonOf } from "./read";
@@ -6,17 +8,17 @@ import type { Act, Lesson } from "./schema";
 /** The act that a new lesson starts with: it can be played as it is, and shows a loss. */
 export const newAct: Act = {
   id: "new-act",
-  title: "The leader dies",
+  title: "The primary crashes",
   minutes: 8,
   cluster: { preset: "postgres-async" },
   cities: 3,
   task: { do: "vote", ask: "Tea or coffee?", by: "route" },
   traffic: { ratePerSec: 2 },
   say: {
-    predict: "Three cities keep your votes. One of them leads, and will die.",
-    break: "Keep voting. Watch the screen.",
-    see: "Another city takes over. Are your votes still there?",
-    explain: "“Saved” meant: saved in one city.",
+    predict: "Three cities store your votes. One is the primary, and it is about to crash.",
+    break: "Keep voting. Watch the projector.",
+    see: "A replica is promoted. Are your votes still there?",
+    explain: "With asynchronous replication, “saved” only means that the primary has the write.",
   },
   predict: {
     ask: "Will every saved vote still be there?",
@@ -25,17 +27,23 @@ export const newAct: Act = {
   },
   break: [
     {
-      ...{ do: "partition", groups: [["$leader"]] },
-      ...{ afterMs: 6000, when: { saved: 10, fromCities: 3, byMs: 15_000 } },
+      do: "partition",
+      groups: [["$leader"]],
+      afterMs: 6000,
+      when: { saved: 10, fromCities: 3, byMs: 15_000 },
     },
     {
-      ...{ do: "crash", site: "$leader", disk: "kept" },
-      ...{ afterMs: 5000, when: { saved: 10, fromCities: 3, byMs: 15_000 } },
+      do: "crash",
+      site: "$leader",
+      disk: "kept",
+      afterMs: 5000,
+      when: { saved: 10, fromCities: 3, byMs: 15_000 },
     },
   ],
   seeMs: 12_000,
   heal: true,
   result: "failover",
+  takeaway: takeawayFor("failover"),
   expect: [],
 };
 
@@ -55,7 +63,7 @@ export type Mended = { readonly lesson: Lesson; readonly problems: readonly Prob
 const problemsMost = 50;
 /** The longest texts that a lesson takes, a sentence and a title, and its longest lists. */
 const textChars = [300, 100];
-const listItems = [100, 30, 14, 4];
+const listItems = [100, 30, 20, 14, 4];
 
 const missing = "(missing)";
 /** Stand-ins for required fields. None may look like content, or a class could be shown it as the teacher's own. */
@@ -79,7 +87,7 @@ export function mendedLesson(value: unknown): Result<Mended, string> {
   let read = lessonOf(draft);
   if (!read.ok && read.error.path === "$.version")
     return err("This lesson was made with a newer version of Faultline.");
-  if (!isLessonLike(draft)) return err("This is no lesson: it has no list of acts.");
+  if (!isLessonLike(draft)) return err("This is not a lesson: it has no list of acts.");
   while (!read.ok && problems.length < problemsMost) {
     problems.push(read.error);
     const mended = withoutProblem(draft, stepsOf(read.error.path));
@@ -89,7 +97,7 @@ export function mendedLesson(value: unknown): Result<Mended, string> {
   }
   return read.ok
     ? ok({ lesson: read.value, problems })
-    : err(`Too much of this lesson cannot be read, such as ${read.error.path}: ${read.error.expected}.`);
+    : err(`This lesson has too many errors to open, such as ${read.error.path}: ${read.error.expected}.`);
 }
 
 function isLessonLike(value: unknown): boolean {
@@ -140,6 +148,7 @@ function insteadOf(draft: unknown, steps: readonly Step[]): readonly unknown[] {
     ...shorter.filter((each) => each !== given && each !== ""),
     ...respellings(given),
     ...bounds,
+    ...shorthands(steps, given),
     ...(Array.isArray(given) ? listsLike(given, placeholder) : []),
     ...(placeholder === undefined ? [] : [placeholder]),
     nothing,
@@ -160,6 +169,25 @@ function respellings(given: unknown): readonly unknown[] {
       ];
 }
 
+/** What a takeaway, topic or objective means when it is written in another shape than the schema's. */
+function shorthands(steps: readonly Step[], given: unknown): readonly unknown[] {
+  if (steps.at(-1) === "takeaway" && typeof given === "string") {
+    const known = findTerm(given);
+    return [known ? { term: given, text: known.definition } : { term: missing, text: given }];
+  }
+  const [field, index] = steps;
+  if (field !== "topics" && field !== "objectives") return [];
+  if (index === undefined) {
+    if (Array.isArray(given)) return [given.filter((item) => item !== null && item !== "")];
+    return typeof given === "string" ? [given.trim().split(field === "topics" ? /\s*[,\n]\s*/ : /\n+/)] : [];
+  }
+  // YAML reads the item `- RPO: what it measures` as a map.
+  const isMap = typeof given === "object" && !Array.isArray(given);
+  return Object.entries((isMap && given) || {}).flatMap(([key, text]) =>
+    typeof text === "string" ? [`${key}: ${text}`] : [],
+  );
+}
+
 function placeholderAt(draft: unknown, steps: readonly Step[]): unknown {
   const { acts } = draft as { readonly acts: readonly unknown[] };
   const id = freeId(
@@ -176,6 +204,9 @@ function placeholderAt(draft: unknown, steps: readonly Step[]): unknown {
       return id;
     case "acts.0.predict.answers":
       return [missing, missing];
+    case "acts.0.takeaway.text":
+      return findTerm(String(valueAt(draft, [...steps.slice(0, -1), "term"])))?.definition ?? missing;
+    case "acts.0.takeaway.term":
     case "acts.0.predict.answers.0":
     case "acts.0.predict.ask":
       return missing;

@@ -49,7 +49,7 @@ function lessonFrom(value: unknown): Result<Lesson, Problem> {
 
 function twice(acts: readonly Act[], i: number): Problem | null {
   const isFirst = acts.findIndex(({ id }) => id === acts[i]?.id) === i;
-  return isFirst ? null : { path: "$.id", expected: "expected an id that no act before has" };
+  return isFirst ? null : { path: "$.id", expected: "expected an id that no earlier act uses" };
 }
 
 function byHandProblem(act: Act): Problem | null {
@@ -69,15 +69,18 @@ function functionProblem(acts: readonly Act[], i: number): Problem | null {
     return { path: "$.task.exercise", expected: `expected one of ${known.join(", ")}` };
   if (runs === undefined) return null;
   if (!acts.slice(0, i).some(({ id, task: { do: does } }) => id === runs && does === "merge"))
-    return { path: "$.runs", expected: "expected an act before this one in which everybody writes a merge" };
+    return { path: "$.runs", expected: "expected the id of an earlier act whose task is merge" };
   const isOneKey = task?.do === "vote" || task?.do === "write" || task?.do === "cart";
   if (!isOneKey)
-    return { path: "$.task.do", expected: "expected vote, write or cart, where a function merges" };
+    return {
+      path: "$.task.do",
+      expected: "expected vote, write or cart in an act that runs a merge function",
+    };
   return cluster?.mode === "active-active" && cluster.merge === "app"
     ? null
     : {
         path: "$.cluster.merge",
-        expected: "expected app, and the mode active-active, where a function merges",
+        expected: "expected app, with mode active-active, in an act that runs a merge function",
       };
 }
 
@@ -87,10 +90,10 @@ function clusterProblem({ cluster, cities }: Act): Problem | null {
     return { path: `$.cluster${resolved.error.path.slice(1)}`, expected: resolved.error.expected };
   const atLeast = sitesAtLeast(cluster);
   if (atLeast === null)
-    return { path: "$.cluster", expected: "expected a system that some number of cities can be" };
+    return { path: "$.cluster", expected: "expected settings that are valid for at least one cluster size" };
   return cities === undefined || cities >= atLeast
     ? null
-    : { path: "$.cities", expected: `expected at least ${atLeast}: this system works with no fewer` };
+    : { path: "$.cities", expected: `expected at least ${atLeast}, the minimum for this system` };
 }
 
 /** Every answer has its bound, and a larger one than the answer before it, or it could never be true. */
@@ -108,7 +111,7 @@ function truthProblem({ predict }: Act): Problem | null {
   const falls = truth.upTo.findIndex((bound, i) => i > 0 && bound <= (truth.upTo[i - 1] ?? bound));
   return falls === -1
     ? null
-    : { path: `${path}[${falls}]`, expected: "expected more than the bound before it" };
+    : { path: `${path}[${falls}]`, expected: "expected more than the previous bound" };
 }
 
 /** What an act is where its file does not say otherwise. */

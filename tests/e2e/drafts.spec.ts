@@ -41,12 +41,12 @@ test("a lesson survives a second tab, Undo and a reload of its own link", async 
   await copyLink(page);
   await page.reload();
   await expect(lessonName(page)).toHaveValue("Second");
-  await expect(page.getByText("Somebody else made")).toBeHidden();
+  await expect(page.getByText("Opened from a link or file")).toBeHidden();
   await lessonName(page).fill("Third");
   await lessonName(other).fill("Fourth");
   await expect(other.getByText("changed in another tab")).toBeVisible();
   await page.goto(`${server.origin}/lessons`);
-  await expect(page.getByRole("list", { name: "Made on this machine" }).getByRole("listitem")).toHaveText([
+  await expect(page.getByRole("list", { name: "Your lessons" }).getByRole("listitem")).toHaveText([
     /Fourth/,
     /Third/,
   ]);
@@ -63,7 +63,7 @@ test("a file keeps its comments, and text with a syntax error survives Save and 
     .getByLabel("Open a file")
     .setInputFiles({ name: "a.yaml", mimeType: "text/yaml", buffer: Buffer.from(text) });
   await expect(page.getByText("Did you mean $leader?")).toBeVisible();
-  await expect(page.getByText("Somebody else made this lesson: 1 act")).toBeVisible();
+  await expect(page.getByText("Opened from a link or file: 1 act")).toBeVisible();
   await button(page, "File").click();
   const file = page.getByLabel("The lesson as a file");
   await expect(file).toHaveValue(text);

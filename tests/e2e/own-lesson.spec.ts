@@ -22,24 +22,24 @@ test("a teacher makes a lesson hers, tries it, plays it with a class, and passes
   test.setTimeout(600_000);
   await page.goto(`${server.origin}/lessons`);
   await page.getByRole("link", { name: "Make “The leader dies” yours" }).click();
-  await expect(page.getByText("Played 100 times by bots")).toBeVisible(tried);
-  await expect(page.getByText("times votes are lost")).toBeVisible();
-  await page.getByRole("button", { name: "Watch it" }).click();
+  await expect(page.getByText("Simulated 100 times with bots")).toBeVisible(tried);
+  await expect(page.getByText("runs in which votes are lost")).toBeVisible();
+  await page.getByRole("button", { name: "Watch a run" }).click();
   await page.getByRole("button", { name: "Back to the lesson" }).click(tried);
   await page.getByLabel("Name of the lesson").fill(title);
   await page.getByRole("button", { name: "The room splits" }).click();
-  await page.getByRole("button", { name: "Take this act out" }).click();
+  await page.getByRole("button", { name: "Remove this act" }).click();
   await page.getByRole("button", { name: "Pizza on Friday?" }).click();
-  await page.getByLabel("On every phone").fill("Tea or coffee?");
+  await page.getByLabel("Prompt on students’ phones").fill("Tea or coffee?");
   await page.keyboard.press("Escape");
 
   // Another system is played at once, and the truth of the question goes with it.
   await page.getByRole("button", { name: "PostgreSQL, asynchronous" }).click();
   await page.getByRole("radio", { name: "etcd, Raft consensus" }).press("Space");
-  await expect(page.getByText("times no vote is lost")).toBeVisible(tried);
+  await expect(page.getByText("runs in which no vote is lost")).toBeVisible(tried);
   await expect(page.getByText("“Yes, saved is saved”")).toBeVisible();
   await page.getByRole("button", { name: "Undo" }).click();
-  await expect(page.getByText("times votes are lost")).toBeVisible(tried);
+  await expect(page.getByText("runs in which votes are lost")).toBeVisible(tried);
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save", exact: true }).click();
   const file = await (await download).path();
@@ -75,7 +75,7 @@ test("a teacher makes a lesson hers, tries it, plays it with a class, and passes
   await colleague.goto(`${server.origin}/lessons`);
   await colleague.getByLabel("Open a file").setInputFiles(file);
   await expect(colleague.getByLabel("Name of the lesson")).toHaveValue(title);
-  await expect(colleague.getByText("Somebody else made this lesson: 1 act")).toBeVisible();
+  await expect(colleague.getByText("Opened from a link or file: 1 act")).toBeVisible();
   await expect(colleague.getByRole("button", { name: "Tea or coffee?" })).toBeVisible();
 });
 
@@ -91,7 +91,7 @@ test("a lesson in Arabic, with a mistake, opens by its link, says where it is wr
     .replace("name: My lesson", "name: من يقود مقهانا؟\nlang: ar")
     .replace("preset: postgres-async", "preset: postgres-asink");
   await file.fill(text);
-  await expect(page.getByText("Act 1, its system, preset:")).toBeVisible();
+  await expect(page.getByText("Act 1, cluster, preset:")).toBeVisible();
   const name = page.getByLabel("Name of the lesson");
   await expect(name).toHaveAttribute("lang", "ar");
   await page.getByRole("button", { name: "Copy link" }).press("Enter");
@@ -100,7 +100,7 @@ test("a lesson in Arabic, with a mistake, opens by its link, says where it is wr
 
   const other = await (await browser.newContext()).newPage();
   await other.goto(link);
-  await expect(other.getByText("Somebody else made this lesson")).toBeVisible();
+  await expect(other.getByText("Opened from a link or file")).toBeVisible();
   const own = other.getByLabel("Name of the lesson");
   await expect(own).toHaveValue("من يقود مقهانا؟");
   // With nothing but a keyboard: a name is typed letter by letter, and undone; a question is opened, changed, and closed.

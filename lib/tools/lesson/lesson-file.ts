@@ -14,7 +14,7 @@ export function fileOf(lesson: Lesson): string {
   return stringify({ version: lessonVersion, ...plainLesson(lesson) }, { lineWidth: 100 });
 }
 
-export const tooLong = `A lesson has at most ${limits.lessonBytes / 1024} KB; this file has more.`;
+export const tooLong = `This file is too large: a lesson can be at most ${limits.lessonBytes / 1024} KB.`;
 
 /** Opens a file of JSON or YAML, mistakes and all; an error is a sentence, for what is no lesson. */
 export function lessonIn(bytes: Uint8Array): Result<Mended, string> {

@@ -10,7 +10,7 @@ type LessonYaml = {
 };
 
 const textField =
-  /^\$\.(name|acts\[\d+\]\.(title|say\.\w+|(task|predict)\.ask|predict\.(answers|whyNot)\[\d+\]))$/i;
+  /^\$\.(name|(topics|objectives)\[\d+\]|acts\[\d+\]\.(title|(say|takeaway)\.\w+|(task|predict)\.ask|predict\.(answers|whyNot)\[\d+\]))$/i;
 
 /** Parses a lesson's YAML. Text fields keep their spelling: the answers `True` and `1.50` are not `true` and `1.5`. */
 export function parseLessonYaml(text: string): Result<LessonYaml, string> {

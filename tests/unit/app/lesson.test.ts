@@ -67,8 +67,8 @@ test("what is undone is the same lesson again; its minutes go with its acts", ()
 });
 
 test("the place of a mistake is told in words", () => {
-  expect(placeWords({ path: "$.acts[2].predict.answers" })).toBe("Act 3, the question, the answers");
-  expect(placeWords({ path: "$.minutes" })).toBe("how long it takes");
+  expect(placeWords({ path: "$.acts[2].predict.answers" })).toBe("Act 3, prediction, answers");
+  expect(placeWords({ path: "$.minutes" })).toBe("duration");
 });
 
 test("words that are typed letter by letter are undone at once", () => {
@@ -126,5 +126,5 @@ test("a leader that merely dies loses few votes or none: the editor says so, and
     .flat()
     .flatMap((part) => (typeof part === "string" ? [] : part.controls))
     .flatMap((control) => (control.kind === "text" && control.note !== undefined ? [control.note] : []));
-  expect(notes).toEqual(["no run makes this true", "true in 8 of 8 runs", "no run makes this true"]);
+  expect(notes).toEqual(["not correct in any run", "correct in 8 of 8 runs", "not correct in any run"]);
 });
