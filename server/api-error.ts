@@ -22,16 +22,16 @@ export function apiError(code: ApiErrorCode, about?: string): ApiError {
 }
 
 const sentences: Readonly<Record<ApiErrorCode, string>> = {
-  LAB_NOT_FOUND: "No lab has this code. It may have ended; check the code on the screen.",
-  LAB_FULL: "Every data centre of this lab is taken. Ask your teacher to free one.",
+  LAB_NOT_FOUND: "No lab has this code. It may have ended; check the code on the projector.",
+  LAB_FULL: "Every data centre in this lab is taken. Ask your teacher to free one.",
   LAB_LOCKED: "The teacher has locked this lab: nobody new can join at the moment.",
   SEAT_EXPIRED: "This seat no longer exists. Join again with the lab's code.",
-  SEAT_TAKEN: "Another tab runs this seat now.",
+  SEAT_TAKEN: "This seat is now open in another tab.",
   UNAUTHORIZED: "The lab's key is missing.",
   FORBIDDEN: "That is not this lab's key.",
-  BAD_REQUEST: "The request is not well formed.",
+  BAD_REQUEST: "The request is malformed.",
   TOO_MANY_REQUESTS: "Too many attempts. Wait a minute and try again.",
   TOO_LARGE: "The request is too large.",
-  NOT_FOUND: "There is nothing here.",
+  NOT_FOUND: "Not found.",
   UNAVAILABLE: "The server cannot do that at the moment. Try again soon.",
 };

@@ -30,8 +30,10 @@ export function bannerText({ host, publicUrl, warnings }: Config, port: number):
   );
   if (warnings.length > 0) lines.push("", ...warnings.map((warning) => `  ${warning}`));
   if (best === null) {
-    const reason = isEverywhere(host) ? "This computer is on no network" : `It listens on ${host} only`;
-    return [...lines, "", `  ${reason}, so only its own browsers can join.`, ""].join("\n");
+    const reason = isEverywhere(host)
+      ? "This computer is not connected to a network"
+      : `The server listens on ${host} only`;
+    return [...lines, "", `  ${reason}, so other devices cannot join.`, ""].join("\n");
   }
   const code = renderUnicodeCompact(best, { ecc: "M", border: 2 }).replaceAll(/^/gm, "  ");
   return [
@@ -39,8 +41,8 @@ export function bannerText({ host, publicUrl, warnings }: Config, port: number):
     "",
     code,
     "",
-    `  This code opens ${best}`,
-    "  The console lets you choose another address for the code it shows.",
+    `  This QR code opens ${best}`,
+    "  You can choose a different join address in the console.",
     `  If the system's firewall asks, allow connections to Node.js: the class needs port ${port} (TCP and UDP).`,
     "",
   ].join("\n");

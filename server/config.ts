@@ -18,7 +18,7 @@ const number = (low: number, high: number) => z.coerce.number().min(low).max(hig
 
 const serverKey = z
   .string()
-  .regex(/^[!-~]{12,200}$/, "expected 12 to 200 letters, digits or signs without spaces")
+  .regex(/^[!-~]{12,200}$/, "expected 12 to 200 letters, digits or symbols without spaces")
   .optional();
 
 /** Every setting, read from the environment variable of its name. */
@@ -90,7 +90,7 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): R
   }
   const values = parsed.data;
   if (values.TURN_URL.length > 0 !== (values.TURN_SECRET !== undefined))
-    return err("TURN_URL and TURN_SECRET go together: one of them is missing.");
+    return err("TURN_URL and TURN_SECRET must be set together.");
   const ice = judgeIceServers("ICE_SERVERS", values.ICE_SERVERS);
   // Made-up credentials, for the check alone: each seat gets real ones later.
   const proof = { username: "seat", credential: "secret" };
@@ -160,9 +160,9 @@ export function judgeIceServers(setting: string, entries: readonly unknown[]): J
   for (const [i, entry] of entries.entries()) {
     const parsed = entrySchema.safeParse(entry);
     const refuse = (named: string, why: string) =>
-      refused.push(`${setting}: entry ${i + 1}${named} is left out, since browsers refuse it: ${why}.`);
+      refused.push(`${setting}: entry ${i + 1}${named} was skipped because browsers reject it: ${why}.`);
     if (!parsed.success) {
-      refuse("", 'it needs "urls", such as "stun:192.0.2.7:3478", and all its values are texts');
+      refuse("", 'it needs "urls", such as "stun:192.0.2.7:3478", and all its values must be strings');
       continue;
     }
     const { urls: given, ...proof } = parsed.data;
@@ -178,13 +178,15 @@ export function judgeIceServers(setting: string, entries: readonly unknown[]): J
 /** Why a browser would refuse this server; null where it takes it. */
 function problemOf(url: string, { username, credential }: Omit<IceServer, "urls">): string | null {
   const scheme = /^\w+(?=:)/.exec(url)?.[0].toLowerCase() ?? "";
-  if (!/^(stun|turn)s?$/.test(scheme)) return "an address begins with stun:, stuns:, turn: or turns:";
+  if (!/^(stun|turn)s?$/.test(scheme)) return "the URL must start with stun:, stuns:, turn: or turns:";
   if (url.includes("://")) return `write ${scheme}:HOST:PORT, without //`;
   const parts = address.exec(url);
-  if (parts === null) return `an address looks like ${scheme}:HOST:PORT`;
+  if (parts === null) return `expected ${scheme}:HOST:PORT`;
   const [, , port, transport] = parts;
-  if (port !== undefined && (Number(port) < 1 || Number(port) > 65_535)) return "a port is 1 to 65535";
-  if (scheme.startsWith("stun")) return transport === undefined ? null : "?transport= is for TURN servers";
+  if (port !== undefined && (Number(port) < 1 || Number(port) > 65_535))
+    return "the port must be between 1 and 65535";
+  if (scheme.startsWith("stun"))
+    return transport === undefined ? null : "?transport= applies only to TURN servers";
   if (!username || !credential) return 'a TURN server needs "username" and "credential"';
   return username.length > usernameMax ? `its username has more than ${usernameMax} characters` : null;
 }

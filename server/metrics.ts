@@ -13,11 +13,11 @@ const counters = {
   faultline_messages_dropped_total: "Messages dropped, by plane and named error.",
   faultline_requests_total: "HTTP requests answered by the API, by status.",
   faultline_labs_created_total: "Labs created.",
-  faultline_seats_claimed_total: "Seats given, new or resumed.",
+  faultline_seats_claimed_total: "Seats claimed, new or resumed.",
   faultline_relay_frames_total: "Frames relayed between seats.",
   faultline_trace_events_total: "Trace events stored.",
-  faultline_failovers_total: "Times that another site came to lead without being told to.",
-  faultline_forwarded_total: "Requests and sockets passed on to the server that has their lab, by kind.",
+  faultline_failovers_total: "Automatic failovers.",
+  faultline_forwarded_total: "Requests and sockets proxied to the server that owns their lab, by kind.",
   faultline_errors_total: "Unexpected errors inside the server, by place.",
 } as const;
 type CounterName = keyof typeof counters;
@@ -33,10 +33,9 @@ const gauges = {
   faultline_labs: "Labs that exist.",
   faultline_seats_connected: "Seats with a tab connected.",
   faultline_uptime_seconds: "Seconds since the server started.",
-  faultline_event_loop_delay_seconds:
-    "Longest time since the last scrape for which the server answered nobody.",
+  faultline_event_loop_delay_seconds: "Longest event loop stall since the last scrape.",
   faultline_store_bytes: "Size of the labs' database.",
-  faultline_store_free_bytes: "Free space on its disk.",
+  faultline_store_free_bytes: "Free space on the database's disk.",
   process_resident_memory_bytes: "Memory in use, in bytes.",
 } as const;
 type GaugeName = keyof typeof gauges;

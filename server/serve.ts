@@ -33,8 +33,8 @@ async function start(config: Config, { dev, version }: Serving): Promise<void> {
   process.removeAllListeners("unhandledRejection");
   // Every handler catches its own errors. One that escapes is logged and nothing more: to exit would end a running
   // class.
-  process.on("uncaughtException", (err) => log.error({ err }, "an error that no handler ended"));
-  process.on("unhandledRejection", (err) => log.error({ err }, "a failure that nobody waited for"));
+  process.on("uncaughtException", (err) => log.error({ err }, "uncaught exception"));
+  process.on("unhandledRejection", (err) => log.error({ err }, "unhandled rejection"));
   const server = await startLabServer({
     config,
     ...(await openStore(config)),
@@ -45,7 +45,7 @@ async function start(config: Config, { dev, version }: Serving): Promise<void> {
   });
   const stun = await startStun({ port: server.port, host: stunHost(config) }).catch((error: unknown) => {
     // Without it some pairs go over the relay, which the seats say; the lesson goes on.
-    log.warn({ err: error }, "the UDP port of the STUN responder is taken");
+    log.warn({ err: error }, "the STUN responder's UDP port is in use");
     return null;
   });
   stopOnSignals(() => Promise.all([server.close(), stun?.close()]));
@@ -110,7 +110,7 @@ export async function openStore({
 }: Config): Promise<Pick<LabServerOptions, "store" | "join">> {
   const onOlder = (copy: string) =>
     process.stdout.write(
-      `The labs in ${dataDir} are of an older Faultline: they are brought to its present format. As they were they are in ${copy}.\n`,
+      `The labs in ${dataDir} are from an older Faultline and are being migrated. A backup is in ${copy}.\n`,
     );
   if (redisUrl === null) return { store: await createSqliteStore(dataDir, { onOlder }) };
   const { openPeers } = await import("./peers/peers");

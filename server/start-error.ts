@@ -10,7 +10,7 @@ export function explainStartError(error: unknown, { port, host, dataDir }: Confi
     error instanceof Error ? (error as NodeJS.ErrnoException) : { code: "", message: String(error) };
   switch (code) {
     case "EADDRINUSE":
-      return `Port ${port} is taken: perhaps Faultline already runs. Stop the other program, or choose another port: ${commands.withFlags} --port ${port + 1}`;
+      return `Port ${port} is in use: Faultline may already be running. Stop the other program, or choose another port: ${commands.withFlags} --port ${port + 1}`;
     case "EACCES":
     case "EPERM":
       return message.includes("listen")
@@ -18,7 +18,7 @@ export function explainStartError(error: unknown, { port, host, dataDir }: Confi
         : explainStoreError(error, dataDir);
     case "EADDRNOTAVAIL":
     case "ENOTFOUND":
-      return `This computer has no address ${host}. Leave out --host and HOST to listen on all of its networks.`;
+      return `This computer has no address ${host}. Leave out --host and HOST to listen on all interfaces.`;
     default:
       return isStoreError(error)
         ? explainStoreError(error, dataDir)
@@ -39,12 +39,12 @@ export function storeTrouble(error: unknown): string | null {
   if (!isStoreError(error)) return null;
   const code = codeOf(error);
   if (code === "SQLITE_FULL" || code === "ENOSPC")
-    return "The server's disk is full, so this was not stored. Whoever runs it must free some space; the labs then go on by themselves.";
+    return "The server's disk is full, so this was not stored. Labs will resume automatically once the administrator frees some space.";
   if (code === "DATA_GONE")
-    return "The server's data folder was deleted or moved, so this was not stored. Whoever runs it must put it back, or start the server again.";
+    return "The server's data folder was deleted or moved, so this was not stored. The administrator must put it back or restart the server.";
   if (isDamaged(code))
-    return "The server's database was damaged while it ran, so this was not stored. Whoever runs it must start it again, with a copy of its data or with none.";
-  return `The server cannot store anything at the moment (${code}). Whoever runs it finds the reason in its log.`;
+    return "The server's database is damaged, so this was not stored. The administrator must restart the server from a backup or with an empty data folder.";
+  return `The server cannot store anything at the moment (${code}). The server log has the details.`;
 }
 
 /** What is wrong with the data folder, and a way out; the same at the start and in the middle of a lesson. */
@@ -53,24 +53,24 @@ export function explainStoreError(error: unknown, dataDir: string): string {
   const message = error instanceof Error ? error.message : String(error);
   const elsewhere = `Choose another: ${commands.withFlags} --data-dir FOLDER`;
   if (code === "SQLITE_FULL" || code === "ENOSPC")
-    return `The disk of the data folder ${dataDir} is full: nothing more can be stored. Free some space, and the labs go on by themselves.`;
+    return `The disk containing the data folder ${dataDir} is full: nothing more can be stored. Free some space, and the labs will resume automatically.`;
   if (code === "SQLITE_NO_DRIVER")
     return `${message}. Reinstall with optional dependencies; on Windows on ARM, install the x64 build of Node.js first.`;
   if (code === "SQLITE_BUSY")
-    return `Another Faultline uses the data folder ${dataDir}. Stop it, or give this one a folder of its own: ${commands.withFlags} --data-dir .data2`;
+    return `Another Faultline server is using the data folder ${dataDir}. Stop it, or give this one a folder of its own: ${commands.withFlags} --data-dir .data2`;
   if (isDamaged(code))
-    return `The database in the data folder ${dataDir} is damaged (${message}). Move the folder away to begin afresh, or put a copy in its place.`;
+    return `The database in the data folder ${dataDir} is damaged (${message}). Move the folder away to start afresh, or restore a backup.`;
   if (code === "DATA_NEWER")
-    return `The data folder ${dataDir} is of a newer Faultline: ${message}. Start that one, or go back to the labs as they were before the upgrade: ${commands.restore} ${copiesIn(dataDir)[0] ?? "YOUR-BACKUP"}`;
+    return `The data folder ${dataDir} was written by a newer Faultline: ${message}. Run that version, or restore the backup from before the upgrade: ${commands.restore} ${copiesIn(dataDir)[0] ?? "YOUR-BACKUP"}`;
   if (code === "DATA_GONE")
-    return `The data folder ${dataDir} was deleted or moved while Faultline runs: nothing more can be stored. Put it back, or start Faultline again.`;
+    return `The data folder ${dataDir} was deleted or moved while Faultline was running: nothing more can be stored. Put it back or restart Faultline.`;
   if (code === "REDIS_NEWER")
-    return `The Redis of REDIS_URL is of a newer Faultline: ${message}. Start that one, or put Redis’s file back as it was before the upgrade.`;
+    return `The Redis database at REDIS_URL was written by a newer Faultline: ${message}. Run that version, or restore a Redis backup from before the upgrade.`;
   if (code.startsWith("REDIS"))
-    return `The Redis of REDIS_URL cannot be used: ${message}. Start it, or leave REDIS_URL out to keep the labs in a folder of this computer.`;
+    return `The Redis database at REDIS_URL cannot be used: ${message}. Start Redis, or unset REDIS_URL to store labs in a local folder.`;
   const foreign = foreignOwner(dataDir);
   if (foreign !== null)
-    return `${foreign.path} belongs to user ${foreign.owner}, and Faultline runs as user ${foreign.me}, who may not write it. Give it the folder: chown -R ${foreign.me} ${dataDir}`;
+    return `${foreign.path} belongs to user ${foreign.owner}, and Faultline runs as user ${foreign.me}, who cannot write to it. Change the owner: chown -R ${foreign.me} ${dataDir}`;
   return `The data folder ${dataDir} cannot be written (${message}). ${elsewhere}`;
 }
 

@@ -14,7 +14,7 @@ const isServing =
 if (isServing) {
   const build = ["--import", "tsx", join("server", "deploy", "package.ts")];
   if (spawnSync(process.execPath, build, { cwd: root, stdio: "inherit" }).status !== 0) {
-    process.stderr.write("The lab could not be built; the reason stands above.\n");
+    process.stderr.write("The build failed; see the errors above.\n");
     process.exit(1);
   }
 }

@@ -47,7 +47,7 @@ export const appRuleSchema = z
     z.refine(
       ({ rule, code, field }) =>
         rule === "code" ? code !== undefined && field === undefined : code === undefined,
-      "expected code with the rule code, which merges whole values, and with no other",
+      "expected code if and only if the rule is code, which merges whole values and takes no field",
     ),
   );
 export type AppRule = z.infer<typeof appRuleSchema>;

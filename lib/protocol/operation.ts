@@ -84,7 +84,7 @@ const operations = z.discriminatedUnion("f", [
 
 /** What a client asks of one key. The names are public: scripts and scenario files use them. */
 export const operationSchema = operations.check(
-  z.refine(isWholeText, "half of a character (a lone surrogate) is no text"),
+  z.refine(isWholeText, "expected valid Unicode, without lone surrogates"),
 );
 export type Operation = z.infer<typeof operationSchema>;
 export type WriteOperation = Exclude<Operation, { f: "get" }>;

@@ -24,7 +24,7 @@ export function hintsAboutOldTabs(seats: readonly SeatConnection[]): readonly st
   if (old.length === 0) return [];
   const cities = listOf(old.map(({ site }) => cityOf(site)));
   return [
-    `${cities}: the tab is of an older Faultline. Where it does not load itself anew within a minute, do it by hand.`,
+    `${cities}: the tab is running an older Faultline. If it does not reload within a minute, reload it manually.`,
   ];
 }
 

@@ -105,7 +105,7 @@ function serveClass(lab: Lab, { seatId, site }: SeatState, guard: Guard): void {
     const pod = place === null || place.part === "waiting" ? null : lab.pod(place.pod);
     if (lab.state().frozen) answer(unserved("fail", "FROZEN"));
     else if (pod === null)
-      answer(unserved("fail", "SITE_DOWN", "No act has begun: there is no database yet."));
+      answer(unserved("fail", "SITE_DOWN", "No act has started, so there is no database yet."));
     else answer(await pod.edge.run({ opId, session, op }, site));
   });
 }

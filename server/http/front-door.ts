@@ -39,20 +39,20 @@ export function createFrontDoor(options: {
   let pages: PageHandler | null = null;
 
   function notReady(): string | null {
-    if (api === null) return "The labs are being opened.";
+    if (api === null) return "The server is still loading its labs.";
     return pages === null ? "The pages are still being prepared." : null;
   }
 
   async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method = "GET", headers } = request;
     if (!hosts.isOurs(headers.host)) {
-      const why = "This server does not answer to that name. PUBLIC_URL or ALLOWED_HOSTS can add it.";
+      const why = "This host name is not allowed. Add it to PUBLIC_URL or ALLOWED_HOSTS.";
       return sendError(response, apiError("FORBIDDEN", why));
     }
     const nonce = setSecurityHeaders(request, response, options);
     const changes = method !== "GET" && method !== "HEAD";
     if (changes && !hosts.isOwnPage(headers.origin, headers.host)) {
-      return sendError(response, apiError("FORBIDDEN", "Another site's page may not do this."));
+      return sendError(response, apiError("FORBIDDEN", "Cross-origin requests are not allowed."));
     }
     if (api !== null && (await api(request, response))) {
       metrics.count("faultline_requests_total", { status: String(response.statusCode) });

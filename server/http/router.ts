@@ -40,7 +40,7 @@ export function createRouter(config: Pick<Config, "trustProxy">, routes: readonl
     }
     if (meant.length === 0 && !path.startsWith("/api/")) return false;
     const allowed = meant.map((each) => each.method).join(" or ");
-    const why = allowed === "" ? "There is no such address." : `This address answers ${allowed} only.`;
+    const why = allowed === "" ? "There is no such endpoint." : `This endpoint accepts ${allowed} only.`;
     sendError(response, apiError("NOT_FOUND", why));
     return true;
   };

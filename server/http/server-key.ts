@@ -20,7 +20,7 @@ export async function refusalWithout(
 ): Promise<ApiError | null> {
   if (key === null) return null;
   const given = keyOf(exchange);
-  if (given === null) return apiError("UNAUTHORIZED", "This server asks for its key here.");
+  if (given === null) return apiError("UNAUTHORIZED", "This request requires the server's key.");
   const { address } = exchange.visitor;
   if (!(await rateLimits.mayAsk(address, null))) return apiError("TOO_MANY_REQUESTS");
   if (matchesHash(given, hashSecret(key))) return null;

@@ -63,7 +63,7 @@ function parseCommand(lab: Lab, body: unknown): Result<Command, ApiError> {
   const all = lab.pods();
   const chosen = podId === undefined ? all : all.filter(({ id }) => id === podId);
   if (podId !== undefined && chosen.length === 0) return refuse(`pod: there is no ${podId}.`);
-  if (chosen.length === 0) return refuse("No act has begun, so there is no system to do that to.");
+  if (chosen.length === 0) return refuse("No act has started, so there is no cluster yet.");
   const homeless = verb.do === "op" ? homeProblem(verb, lab.state().sites) : null;
   return homeless === null ? concerned(lab, chosen, verb) : refuse(sentenceOf(homeless));
 }
@@ -81,7 +81,7 @@ function concerned(lab: Lab, pods: readonly Pod[], verb: PodVerb): Result<Comman
   const isOfOne = named.some((node) => !isOutsider(node)) || verb.do === "op";
   if (known.length > 1 && isOfOne) {
     return refuse(
-      `pod: several have a site of that name, so name one of ${known.map(({ id }) => id).join(", ")}.`,
+      `pod: several pods have a site with that name, so specify one of ${known.map(({ id }) => id).join(", ")}.`,
     );
   }
   return ok({ verb, pods: known });
@@ -180,7 +180,7 @@ export function consequenceOf(
       ? `Healed. ${first} is still unreachable: its tab is closed or offline.`
       : `Healed. ${closed.length} cities are still unreachable: their tabs are closed or offline.`;
   return isHeardByAll
-    ? "Every city is up, hears every other, and has the right time."
+    ? "Every city is up and connected, and all clocks are correct."
     : "Everything else is healed.";
 }
 

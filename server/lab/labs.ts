@@ -63,7 +63,7 @@ const sweepEveryMs = 5_000;
 export const comesBackMs = 3_000;
 
 const notHere =
-  "The server does not know this lab at the moment: it may have been started without its data. What this tab holds is kept.";
+  "The server cannot find this lab at the moment: it may have been started without its data. This tab's data is safe.";
 
 /** Brings every lab of the store back to work. A lab that cannot be read is reported and left alone. */
 export async function openLabs(given: LabsOptions): Promise<Labs> {
@@ -169,7 +169,7 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
     const endsAtMs = unreadable.get(code);
     if (endsAtMs === undefined) return null;
     const end = new Date(endsAtMs).toUTCString();
-    return `This lab cannot be read: its data is damaged, or of another version of Faultline. Please create a new one. What is left of this one is erased on ${end}.`;
+    return `This lab cannot be read: its data is damaged or from another version of Faultline. Please create a new one. The remaining data will be deleted on ${end}.`;
   }
 
   if (ownership === null) for (const code of await store.labs()) await load(code);

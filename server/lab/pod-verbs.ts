@@ -91,18 +91,18 @@ async function runOp(pod: Pod, verb: VerbOf<"op">, context?: "held"): Promise<Ve
     case "nobody":
       return ok({
         unreached: [site],
-        outcome: unserved("fail", "SITE_DOWN", `${site} is down: no tab runs it.`),
+        outcome: unserved("fail", "SITE_DOWN", `${site} is down: no tab is running it.`),
       });
     case "nothing":
       return ok({
         unreached: [site],
-        outcome: unserved("unknown", "TIMEOUT", `${site} did not answer in time.`),
+        outcome: unserved("unknown", "TIMEOUT", `${site} timed out.`),
       });
     case "refusal":
       return ok({ unreached: [], outcome: unserved("fail", "SITE_DOWN", reply.why) });
     case "outcome":
       return reply.outcome === null
-        ? ok({ unreached: [], outcome: unserved("unknown", "TIMEOUT", `${site} gave no outcome.`) })
+        ? ok({ unreached: [], outcome: unserved("unknown", "TIMEOUT", `${site} returned no result.`) })
         : ok({ unreached: [], outcome: reply.outcome });
     default:
       return unreachable(reply);

@@ -51,7 +51,7 @@ async function sharedPicture(
     box({ fontSize: 36, color: colour.muted }, `${who}, ${when}`),
     box({ fontSize: 88, fontWeight: 700, letterSpacing: -4, lineHeight: 1.05, marginTop: 8 }, title),
     box({ ...strip, alignItems: "flex-end", marginTop: "auto" }, ...bars),
-    box({ fontSize: 30, color: colour.muted, marginTop: 28 }, "Faultline. Live through it in a minute."),
+    box({ fontSize: 30, color: colour.muted, marginTop: 28 }, "Faultline. Replay this outage in a minute."),
   );
   const image = new ImageResponse(page, { ...size, fonts: [font("Regular"), font("Bold")] });
   return Buffer.from(await image.arrayBuffer());

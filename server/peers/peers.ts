@@ -53,7 +53,7 @@ function isDemoted({ message }: Error): boolean {
 /** Connects to Redis; rejects where it cannot be reached, or nothing can be written. */
 export async function openPeers(redisUrl: string): Promise<Peers> {
   let ownership: Ownership | null = null;
-  let trouble: Error = new Error("Redis does not answer");
+  let trouble: Error = new Error("Redis is not responding");
   const redis = new Redis(redisUrl, {
     // Commands are repeated until they are answered. That is safe: every write is idempotent.
     maxRetriesPerRequest: null,

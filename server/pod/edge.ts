@@ -242,5 +242,5 @@ function deliver(
 }
 
 function nobodyAt(site: SiteId): Outcome {
-  return unserved("fail", "SITE_DOWN", `${cityOf(site)} is down: nothing listens there.`);
+  return unserved("fail", "SITE_DOWN", `${cityOf(site)} is down: connection refused.`);
 }

@@ -14,7 +14,7 @@ import { traceLines } from "../store/lab-store";
 import { createPodTrace, type PodTrace, type PodTraceOptions } from "./pod-trace";
 import { createTimeline, type Timeline } from "./timeline";
 
-const interrupted = "The lab server was stopped before it could pass on an answer.";
+const interrupted = "The lab server stopped before it could forward the response.";
 /** Conflicts that pages tell; the figures count them all. */
 const conflictsShown = 5;
 /**

@@ -150,7 +150,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
     const counted = held + eventsWaiting > keep ? options.counted() : null;
     if (counted === null) return false;
     isNoted = true;
-    const text = `A pod keeps its last ${keep} events: the oldest of this trace are dropped here.`;
+    const text = `A trace keeps its last ${keep} events, so the oldest were dropped at this point.`;
     record("coordinator", { kind: "note", text, counted });
     return true;
   }

@@ -306,12 +306,12 @@ export function whyRelayed(
   b: SiteId,
   { members, bots }: { readonly members: readonly SiteId[]; readonly bots: ReadonlySet<SiteId> },
 ): string | null {
-  if (bots.has(a) || bots.has(b)) return "one of the two is a bot of the lab server";
+  if (bots.has(a) || bots.has(b)) return "one of the two is a bot running on the lab server";
   const students = members.filter((site) => !bots.has(site));
   const apart = Math.abs(students.indexOf(a) - students.indexOf(b));
   const steps = Math.min(apart, students.length - apart);
   if (steps <= limits.directPathsPerTab / 2) return null;
-  return `a tab keeps ${limits.directPathsPerTab} direct paths, and the others go through the lab`;
+  return `a tab keeps at most ${limits.directPathsPerTab} direct connections, and the server relays the rest`;
 }
 
 /**

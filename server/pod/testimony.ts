@@ -52,9 +52,9 @@ export function createTestimony(options: TestimonyOptions): Testimony {
     const { site } = event;
     switch (event.kind) {
       case "view":
-        return "only the coordinator decides who leads";
+        return "only the coordinator chooses the primary";
       case "fault":
-        return isOwnFault(event) ? null : "a site tells only of its own crash and restart";
+        return isOwnFault(event) ? null : "a site can report only its own crash and restart";
       case "role":
         return event.role === "primary" ? reignObjection(site, event.epoch) : null;
       case "append":
@@ -64,7 +64,7 @@ export function createTestimony(options: TestimonyOptions): Testimony {
         if (authors.get(event.op) === site) return null;
         return tellers.get(event.op) === null || reignObjection(site, event.position.epoch) === null
           ? null
-          : "nobody else knows the write that it gave up";
+          : "it discarded a write that no other site has seen";
       case "invoke":
       case "ok":
       case "fail":
@@ -74,7 +74,7 @@ export function createTestimony(options: TestimonyOptions): Testimony {
       case "recv":
       case "drop":
       case "duplicate":
-        return event.from === site || event.to === site ? null : "a message of others is not its to tell";
+        return event.from === site || event.to === site ? null : "it reported a message between other sites";
       case "apply":
       case "persist":
       case "detect":
@@ -96,12 +96,10 @@ export function createTestimony(options: TestimonyOptions): Testimony {
   /** A site may report operations of its own clients, and those that others are known to have sent to it. */
   function strangerObjection({ site, session, id, atMs }: Story): string | null {
     const last = begun.get(session);
-    if (last !== undefined) return numberOf(id) > last ? "nobody has asked for that operation" : null;
+    if (last !== undefined) return numberOf(id) > last ? "no client requested that operation" : null;
     const [client = ""] = session.split(".");
     const isOfOther = client !== site && options.sites.some((other) => other === client);
-    return isOfOther && atMs > options.knowsSinceMs
-      ? "an operation of another site's student is not its to tell"
-      : null;
+    return isOfOther && atMs > options.knowsSinceMs ? "it reported another student's operation" : null;
   }
 
   return {
@@ -132,7 +130,7 @@ export function createTestimony(options: TestimonyOptions): Testimony {
       // The last one's number, so that the highest number told is also the highest one held.
       const last = refused.at(-1);
       if (last === undefined) return believed.map(inFewWords);
-      const text = `${cityOf(site)} contradicts the others, so ${refused.length} of its events do not count: ${listOf([...why])}.`;
+      const text = `${cityOf(site)} contradicts the others, so ${refused.length} of its events were ignored: ${listOf([...why])}.`;
       const note = { ...stampOf(last), kind: "note", text: text.slice(0, wordsMost) } as const;
       return [...believed.map(inFewWords), note].sort((a, b) => a.e - b.e);
     },

@@ -20,7 +20,7 @@ export function watchAbility(options: {
     const isAble = why === null;
     if (isAble === seen && isAble !== canWrite) {
       canWrite = isAble;
-      const text = isAble ? "Writes can be saved." : `No write can be saved. ${why}.`.slice(0, 500);
+      const text = isAble ? "The cluster accepts writes." : `Nobody can write. ${why}.`.slice(0, 500);
       options.record({ kind: "note", text, canWrite });
     }
     seen = isAble;

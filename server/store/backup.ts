@@ -28,7 +28,7 @@ const soundSchema = z.tuple([z.object({ quick_check: z.literal("ok") })]);
  */
 export function backUp(dataDir: string, file: string): void {
   const source = join(dataDir, "faultline.db");
-  if (existsSync(file)) throw new Error(`${file} exists already.`);
+  if (existsSync(file)) throw new Error(`${file} already exists.`);
   if (!existsSync(source)) throw new Error(`There are no labs in the data folder ${dataDir}.`);
   if (!existsSync(dirname(file))) throw new Error(`The folder ${dirname(file)} does not exist.`);
   withCopy(source, dirname(file), (copy) => renameSync(copy, file));
@@ -88,7 +88,7 @@ function giveToOwner(folder: string, names: readonly string[]): void {
 
 /** Throws where the file is no sound copy, or one of a later version. */
 function check(file: string): void {
-  if (!existsSync(file)) throw new Error(`There is no ${file}.`);
+  if (!existsSync(file)) throw new Error(`${file} does not exist.`);
   // Outside the `try`, so that a missing driver is not blamed on the file.
   loadDriver();
   let version: number;
@@ -129,11 +129,11 @@ function copy(verb: Verb, file: string): string {
   try {
     if (verb === "backup") {
       backUp(dataDir, file);
-      return `Every lab of ${dataDir} is in ${file}.`;
+      return `Backed up all labs from ${dataDir} to ${file}.`;
     }
     const before = restore(file, dataDir);
-    const kept = before === null ? "" : ` What was there before is in ${before}.`;
-    return `The labs of ${file} are in ${dataDir} again.${kept}`;
+    const kept = before === null ? "" : ` The previous data is in ${before}.`;
+    return `Restored the labs from ${file} to ${dataDir}.${kept}`;
   } catch (error) {
     // A backup only reads the data folder, so a failed system call concerns the destination.
     if (verb === "backup" && error instanceof Error && "syscall" in error)

@@ -23,6 +23,6 @@ function open(file) {
   try {
     return new Database(file);
   } catch {
-    throw Object.assign(new Error("no file can be made in it"), { code: "SQLITE_CANTOPEN" });
+    throw Object.assign(new Error("cannot create files in it"), { code: "SQLITE_CANTOPEN" });
   }
 }

@@ -190,7 +190,7 @@ function parsed(json: string): unknown {
 /** Rejects after `ms`: while Redis cannot be reached, its client retries and never answers. */
 export function within<T>(ms: number, answer: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
-    const gone = Object.assign(new Error("Redis does not answer"), { code: "REDIS_GONE" });
+    const gone = Object.assign(new Error("Redis is not responding"), { code: "REDIS_GONE" });
     const timer = setTimeout(() => reject(gone), ms);
     answer.then(resolve, reject).finally(() => clearTimeout(timer));
   });

@@ -46,7 +46,7 @@ function checkPlace(opened) {
   if (damage !== null) throw damage;
   const found = statSync(file, { throwIfNoEntry: false });
   if (found?.ino !== ino) throw Object.assign(new Error(`${file} is no longer there`), { code: "DATA_GONE" });
-  if (found.size < size) throw Object.assign(new Error(`${file} was cut short`), { code: "SQLITE_CORRUPT" });
+  if (found.size < size) throw Object.assign(new Error(`${file} was truncated`), { code: "SQLITE_CORRUPT" });
   opened.size = found.size;
 }
 

@@ -10,7 +10,7 @@ export const storeVersion = 3;
 /** Stops who would read labs of a later version. */
 export function checkVersion(present: number, code: "DATA_NEWER" | "REDIS_NEWER"): void {
   if (present <= storeVersion) return;
-  const text = `its labs are of version ${present}, and this Faultline reads up to version ${storeVersion}`;
+  const text = `its data has format version ${present}, and this Faultline reads up to version ${storeVersion}`;
   throw Object.assign(new Error(text), { code });
 }
 

@@ -72,7 +72,7 @@ async function startAndWrite(context: BrowserContext, ...source: readonly string
     ...{ cwd: folder, env: { ...env, PORT: String(port) }, stdio: ["ignore", "pipe", "inherit"] },
   });
   const server = { origin: `http://localhost:${port}` };
-  const said = await textUntil(npx, "This code opens");
+  const said = await textUntil(npx, "This QR code opens");
   expect(said).toContain(server.origin);
   expect(said).toContain("▄▄▄▄▄");
   const lab = await createLab(server, { preset: "postgres-async", sites: 2 });

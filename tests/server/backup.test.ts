@@ -55,17 +55,17 @@ test("a copy made while a class writes has every write saved before it, and anot
   const before = [...(await trace(first.origin)).matchAll(/"arg":"write \d+"/g)].map(([write]) => write);
   expect(before.length).toBeGreaterThan(0);
 
-  expect(await run("backup", file, data)).toMatch(/^Every lab of .* is in .*copy\.db/);
+  expect(await run("backup", file, data)).toMatch(/^Backed up all labs from .* to .*copy\.db/);
   const during = saved;
   await until("the class never stopped", () => saved > during);
-  expect(await run("backup", file, data)).toContain("exists already");
-  expect(await run("restore", file, data)).toContain("Another Faultline uses the data folder");
+  expect(await run("backup", file, data)).toContain("already exists");
+  expect(await run("restore", file, data)).toContain("Another Faultline server is using the data folder");
   isOver = true;
   await writing;
   seat.close();
   await first.kill();
 
-  expect(await run("restore", file, data)).toMatch(/What was there before is in .*before-\d+/);
+  expect(await run("restore", file, data)).toMatch(/The previous data is in .*before-\d+/);
   const second = await startProcess({ DATA_DIR: data });
   const restored = await trace(second.origin);
   for (const write of before) expect(restored).toContain(write);

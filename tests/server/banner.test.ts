@@ -34,5 +34,5 @@ test("the terminal prints one new QR code when the address changes", () => {
   vi.mocked(networkInterfaces).mockReturnValue({ en0: adapter("10.5.0.2") });
   vi.advanceTimersByTime(60_000);
   expect(write).toHaveBeenCalledTimes(2);
-  expect(write).toHaveBeenLastCalledWith(expect.stringContaining("This code opens http://10.5.0.2:3000"));
+  expect(write).toHaveBeenLastCalledWith(expect.stringContaining("This QR code opens http://10.5.0.2:3000"));
 });

@@ -93,7 +93,7 @@ test("when the database is damaged in the middle of a lesson it is said in words
     const answer = await fetch(`${server.origin}/readyz`);
     return answer.status === 503 && (await answer.json());
   });
-  expect(refusal.reason).toContain("database was damaged");
+  expect(refusal.reason).toContain("database is damaged");
   expect(await command(server, lab, { do: "lock" })).toMatchObject({
     status: 503,
     body: { error: { message: expect.stringMatching(/damaged.*not stored/) } },

@@ -26,13 +26,13 @@ test("each server that browsers refuse is named, with what is wrong with it", ()
     [{ urls: "turn:192.0.2.7", username: "class", credential: "" }, /"username" and "credential"/],
     [{ urls: "turn://192.0.2.7", ...proof }, /write turn:HOST:PORT, without \/\//],
     [{ urls: "turn:a.example,turn:b.example", ...proof }, /looks like turn:HOST:PORT/],
-    [{ urls: "stun:192.0.2.7:70000" }, /1 to 65535/],
+    [{ urls: "stun:192.0.2.7:70000" }, /between 1 and 65535/],
     [{ urls: "stun:" }, /looks like stun:HOST:PORT/],
     [{ urls: "turn:class@192.0.2.7", ...proof }, /looks like turn:HOST:PORT/],
     [{ urls: "stun:2001:db8::7" }, /looks like stun:HOST:PORT/],
-    [{ urls: "stun:192.0.2.7?transport=udp" }, /for TURN servers/],
+    [{ urls: "stun:192.0.2.7?transport=udp" }, /only to TURN servers/],
     [{ urls: "turn:192.0.2.7?transport=tls", ...proof }, /looks like turn:HOST:PORT/],
-    [{ urls: "192.0.2.7:3478" }, /begins with stun:/],
+    [{ urls: "192.0.2.7:3478" }, /must start with stun:/],
     [{ urls: "turn:192.0.2.7", ...proof, username: "x".repeat(510) }, /more than 509/],
     [{ url: "stun:192.0.2.7" }, /needs "urls"/],
     ["stun:192.0.2.7", /needs "urls"/],
@@ -50,7 +50,7 @@ test("a wrong server is left out and told at the start, and the others stay", ()
   expect(config.value.iceServers).toEqual([good]);
   expect(config.value.turn?.urls).toEqual(["turn:192.0.2.9"]);
   const told = bannerText(config.value, 3000);
-  expect(told).toMatch(/ICE_SERVERS: entry 1 \(turn:192\.0\.2\.8\) is left out/);
-  expect(told).toMatch(/TURN_URL: entry 1 \(turn:\/\/192\.0\.2\.9\) is left out/);
+  expect(told).toMatch(/ICE_SERVERS: entry 1 \(turn:192\.0\.2\.8\) was skipped/);
+  expect(told).toMatch(/TURN_URL: entry 1 \(turn:\/\/192\.0\.2\.9\) was skipped/);
   expect(told).not.toContain("secret of the school");
 });

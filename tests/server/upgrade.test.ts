@@ -93,7 +93,7 @@ test("a lab that cannot be read says so to its teacher, hurts no other, and stil
   const spoil = (json: string) => (json.includes('"seat-claimed"') ? '{"type":"of a later version"}' : json);
   const server = await startServer({ store: await createSqliteStore(oldFolder("spoilt", 8_000, spoil)) });
   const ask = async () => (await fetch(`${server.origin}/api/labs/${old.code}`, { headers })).json();
-  expect((await ask()).error.message).toMatch(/cannot be read.*create a new one.*erased on/i);
+  expect((await ask()).error.message).toMatch(/cannot be read.*create a new one.*deleted on/i);
   await expect(
     connect(server, "control", { as: "console", code: old.code, key: old.key }),
   ).rejects.toMatchObject({ data: { message: expect.stringContaining("cannot be read") } });

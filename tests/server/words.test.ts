@@ -75,7 +75,7 @@ test("a taken port and a folder that cannot be written are told in words with a 
   expect(await refusalOf("read-only")).toMatch(/data folder somewhere cannot be written.*--data-dir/);
   chmodSync(join(folder, "read-only"), 0o755);
   const first = await createSqliteStore(join(folder, "data"));
-  expect(await refusalOf("data")).toMatch(/Another Faultline uses the data folder/);
+  expect(await refusalOf("data")).toMatch(/Another Faultline server is using the data folder/);
   await first.close();
   await (await createSqliteStore(join(folder, "data"))).close();
   expect(await refusalOf("data", (file) => writeFileSync(file, "not a database".repeat(100)))).toMatch(

@@ -69,7 +69,7 @@ export function createCrowd(options: {
       for (let n = 0; n < count; n += 1) {
         const claimed = await seating.claim({}, true);
         if (!claimed.ok)
-          return n === 0 ? claimed.error.message : `${n} bots have joined; there is no free city for more.`;
+          return n === 0 ? claimed.error.message : `${n} bots have joined; there are no more free cities.`;
         awaySince.set(claimed.value.seatId, clock.now());
         join(claimed.value);
       }
