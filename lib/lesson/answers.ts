@@ -45,8 +45,8 @@ export function verdictOf(
 export const yearlyMs = 315_000;
 
 const aYear = ({ downMs }: ActResult) =>
-  downMs < 1 ? null : `That may happen ${times(Math.floor(yearlyMs / downMs))} a year.`;
-const price = ({ lostWrites }: ActResult) => `The ${lostWrites > 0 ? "older" : "newer"} price stands.`;
+  downMs < 1 ? null : `Five nines allow that ${times(Math.floor(yearlyMs / downMs))} a year.`;
+const price = ({ lostWrites }: ActResult) => `The ${lostWrites > 0 ? "older" : "newer"} price wins.`;
 const tent = ({ lostWrites }: ActResult) => (lostWrites > 0 ? "The tent is back." : "The tent stays out.");
 
 /** What acts with a question of their own came to, in the words of that question; by the act's id. */

@@ -25,75 +25,77 @@ export const claims: readonly Claim[] = [
       downMs > 0 && phases !== null ? `${seconds(downMs)}, with timers ten times shorter.` : null,
   },
   {
-    says: "A dead server is back in hours or days.",
+    says: "Repairing a failed server takes hours or days.",
     acts: ["somebody-comes", "one-server"],
-    measured: ({ downMs }) => (downMs > 0 ? `${seconds(downMs)}, with somebody beside it.` : null),
+    measured: ({ downMs }) => (downMs > 0 ? `${seconds(downMs)}, with an operator standing by.` : null),
   },
   {
-    says: "The far data centre waits twice as long.",
+    says: "Writes from a distant data centre take twice as long.",
     acts: ["leader-dies", "by-itself", "copy-first"],
     // In one room the farthest city may well be the fastest.
     measured: ({ nearMs = null, farMs = null }) =>
       nearMs === null || farMs === null || farMs < 1.5 * nearMs
         ? null
-        : `${milliseconds(farMs)} there, ${milliseconds(nearMs)} beside the leader.`,
+        : `${milliseconds(farMs)} there, ${milliseconds(nearMs)} at the primary.`,
   },
   {
     says: "Two active servers do twice the work.",
     acts: ["room-splits", "same-with-a-crdt", "nobody-takes-over"],
     measured: ({ writers = 0, saved }) =>
-      writers < 2 ? null : `${writers} cities took writes, and each has to store all ${saved}.`,
+      writers < 2 ? null : `${writers} cities accepted writes, and each has to store all ${saved}.`,
   },
   {
-    says: "A copy elsewhere survives a disaster.",
+    says: "An off-site replica survives a disaster.",
     acts: ["a-burnt-disk-with-copies", "a-burnt-disk"],
     measured: ({ lostWrites }) =>
       lostWrites === 0
-        ? "Yes. The disk burnt, and nothing saved was gone."
-        : `Without one ${writes(lostWrites)} burnt.`,
+        ? "Yes. The disk was destroyed, and no saved write was lost."
+        : `Without one, we lost ${writes(lostWrites)} with the disk.`,
   },
   {
-    says: "With a copy there is no single point of failure.",
+    says: "With a replica there is no single point of failure.",
     acts: ["a-copy-by-hand"],
     measured: ({ downMs }) =>
-      downMs > 0 ? `The copy had everything, and nobody could write for ${seconds(downMs)}.` : null,
+      downMs > 0 ? `The replica had all the data, but nobody could write for ${seconds(downMs)}.` : null,
   },
   {
-    says: "One leader means strong consistency.",
+    says: "A single primary means strong consistency.",
     acts: ["leader-dies"],
     measured: ({ lostWrites }) =>
-      lostWrites > 0 ? `Until it dies: ${writes(lostWrites)} died with it.` : "Nothing was lost this time.",
+      lostWrites > 0
+        ? `Until it crashes: the failover lost ${writes(lostWrites)}.`
+        : "Nothing was lost this time.",
   },
   {
-    says: "Copying first makes writes slower.",
+    says: "Synchronous replication makes writes slower.",
     acts: ["copy-first", "copy-everywhere"],
     measured: ({ writeP50Ms, lostWrites }) =>
       writeP50Ms === null
         ? null
-        : `${milliseconds(writeP50Ms)} a write, and ${lostWrites === 0 ? "nothing" : writes(lostWrites)} lost.`,
+        : `${milliseconds(writeP50Ms)} per write, and ${lostWrites === 0 ? "nothing" : writes(lostWrites)} lost.`,
   },
   {
-    says: "With two leaders nobody ever waits.",
+    says: "Active-active has no downtime.",
     acts: ["room-splits"],
     measured: ({ downMs, lostWrites }) =>
-      downMs > 0 ? `Somebody did, for ${seconds(downMs)}.` : `True. It cost ${writes(lostWrites)}.`,
+      downMs > 0 ? `It was down for ${seconds(downMs)}.` : `True. It cost ${writes(lostWrites)}.`,
   },
   {
-    says: "Count with a CRDT.",
+    says: "A CRDT counter keeps every increment.",
     acts: ["same-with-a-crdt", "room-splits"],
-    measured: ({ merges }) => (merges === null ? null : `It keeps ${merges.crdt} of ${merges.cast}.`),
+    measured: ({ merges }) => (merges === null ? null : `It kept ${merges.crdt} of ${merges.cast}.`),
   },
   {
     says: "The last write wins.",
     acts: ["one-fast-clock", "old-price"],
     measured: ({ lostWrites }) =>
-      lostWrites > 0 ? `The fastest clock does. ${writes(lostWrites)} lost to it.` : null,
+      lostWrites > 0 ? `The fastest clock does. Clock skew cost ${writes(lostWrites)}.` : null,
   },
   {
-    says: "Logical clocks do without the right time.",
+    says: "Logical clocks do not need the correct time.",
     acts: ["clocks-that-learn"],
     measured: ({ lostWrites }) =>
-      lostWrites === 0 ? "Yes. The newer write stood, whatever the clocks said." : null,
+      lostWrites === 0 ? "Yes. The newer write won despite the clock skew." : null,
   },
   {
     says: "In a partition the side without a quorum stops.",
@@ -104,42 +106,42 @@ export const claims: readonly Claim[] = [
     says: "A fourth server makes it safer.",
     acts: ["four-lose-two"],
     measured: ({ downMs }) =>
-      downMs > 0 ? `Two died, and nobody could write for ${seconds(downMs)}.` : null,
+      downMs > 0 ? `Two of four crashed, and nobody could write for ${seconds(downMs)}.` : null,
   },
   {
-    says: "A copy nearby answers faster.",
+    says: "Reads from a nearby replica are faster.",
     acts: ["missing", "one-is-enough", "same-with-a-crdt"],
-    measured: ({ staleReads }) => (staleReads > 0 ? `And ${staleReads} of its answers were old.` : null),
+    measured: ({ staleReads }) => (staleReads > 0 ? `But we saw ${stale(staleReads)}.` : null),
   },
   {
-    says: "Read where you wrote, and you see what you wrote.",
+    says: "Reading from the primary guarantees read-your-writes.",
     acts: ["read-the-leader"],
     measured: ({ staleReads }) =>
-      staleReads === 0 ? "Yes. No answer was old." : `${staleReads} answers were old.`,
+      staleReads === 0 ? "Yes. There were no stale reads." : `We saw ${stale(staleReads)}.`,
   },
   {
-    says: "Ask a quorum that meets every write, and no answer is old.",
+    says: "With R + W > N there are no stale reads.",
     acts: ["they-meet"],
     measured: ({ staleReads, writeP50Ms }) =>
       staleReads === 0 && writeP50Ms !== null
-        ? `True where each line has one writer. A write took ${milliseconds(writeP50Ms)}.`
+        ? `True when each key has one writer. A write took ${milliseconds(writeP50Ms)}.`
         : null,
   },
   {
-    says: "The name is pointed at the new leader, and traffic follows.",
+    says: "Point DNS at the new primary, and traffic follows.",
     acts: ["by-name"],
     measured: ({ phases, customersWaitMs = null }) =>
       customersWaitMs === null || phases === null
         ? null
-        : `It leads after ${seconds(ledAfterMs(phases))}, and is found after ${seconds(customersWaitMs)}: names are remembered.`,
+        : `It was promoted after ${seconds(ledAfterMs(phases))}, but clients found it after ${seconds(customersWaitMs)}: DNS records are cached.`,
   },
   {
-    says: "Only the leader takes writes.",
+    says: "Only the primary accepts writes.",
     acts: ["open-connection"],
     measured: ({ customersWaitMs = null }) =>
       customersWaitMs === null
         ? null
-        : `True. Whoever stayed with the old one waited ${seconds(customersWaitMs)}.`,
+        : `True. Clients still connected to the old one waited ${seconds(customersWaitMs)}.`,
   },
   {
     says: "MongoDB with replica sets is active-active.",
@@ -148,33 +150,35 @@ export const claims: readonly Claim[] = [
       writers === 0 || writers > leaderChanges + 1 || lostWrites > 0
         ? null
         : writers === 1
-          ? "No. One city took every write."
-          : `No. ${writers} cities took writes, one after the other.`,
+          ? "No. One city accepted every write."
+          : `No. ${writers} cities accepted writes, but only one at a time.`,
   },
   {
-    says: "Where every city writes, nobody has to take over.",
+    says: "Active-active needs no failover.",
     acts: ["nobody-takes-over"],
     measured: ({ downMs }) =>
       downMs < 1000
-        ? "True. A city died, and the others saved on."
+        ? "True. A city crashed, and the others kept accepting writes."
         : `Nobody could write for ${seconds(downMs)}.`,
   },
   {
     says: "Fail over as fast as you can.",
     acts: ["nervous"],
     measured: ({ leaderChanges = 0 }) =>
-      leaderChanges === 0 ? null : `The leader was well, and ${times(leaderChanges)} somebody else led.`,
+      leaderChanges === 0
+        ? null
+        : `The primary was healthy, yet the cluster failed over ${times(leaderChanges)}.`,
   },
   {
     says: "Conflicts are rare.",
     acts: ["one-seat-two-owners"],
-    measured: ({ lostWrites }) => (lostWrites > 0 ? `${writes(lostWrites)} went to somebody else.` : null),
+    measured: ({ lostWrites }) => (lostWrites > 0 ? `Double bookings cost ${writes(lostWrites)}.` : null),
   },
   {
-    says: "Five nines are five minutes a year.",
+    says: "Five nines allow five minutes of downtime a year.",
     acts: ["by-itself", "somebody-comes"],
     measured: ({ downMs }) =>
-      downMs > 0 ? `So this may happen ${times(Math.floor(yearlyMs / downMs))} a year.` : null,
+      downMs > 0 ? `That covers this outage ${times(Math.floor(yearlyMs / downMs))} a year.` : null,
   },
 ];
 
@@ -195,6 +199,10 @@ function seconds(ms: number): string {
 
 function milliseconds(ms: number): string {
   return ms < 1000 ? `${Math.round(ms)} ms` : seconds(ms);
+}
+
+function stale(count: number): string {
+  return count === 1 ? "1 stale read" : `${count} stale reads`;
 }
 
 function writes(count: number): string {

@@ -234,7 +234,7 @@ function choose(
   const index = state.run?.index ?? -1;
   const act = lesson.acts[index];
   const source = writingAct(lesson, act);
-  if (act === undefined || source === null) return err("This act is about no function.");
+  if (act === undefined || source === null) return err("This act does not use a merge function.");
   const next = { ...state, chosen: { ...state.chosen, [source.id]: event.code } };
   return act === source ? ok(quiet(next)) : begin(lesson, next, event, index, "predict");
 }

@@ -84,7 +84,7 @@ function tooFew(needed: number, here: number): string {
 
 function whyNever(patch: Act["cluster"]): string {
   const cluster = resolveCluster(sized(patch, 12));
-  return cluster.ok ? "No number of cities makes this system work." : cluster.error.expected;
+  return cluster.ok ? "This configuration cannot run with any number of cities." : cluster.error.expected;
 }
 
 /**

@@ -81,8 +81,8 @@ export function teacherPicture(lesson: Lesson, state: LessonState): Omit<Teacher
   const act = lesson.acts[run?.index ?? -1];
   const source = writingAct(lesson, act);
   const aside = isOver
-    ? "That was it. The report stays open for everybody who was here."
-    : "Open the address on the screen. Your phone becomes a city.";
+    ? "That is all for today. You can open the report from your phone."
+    : "Open the address on the projector. Your phone becomes a city.";
   return {
     say: run === null || act === undefined ? aside : sayOf(act, run, state),
     next: nextWords(lesson, state),
@@ -105,7 +105,7 @@ function sayOf(act: Act, run: ActRun, { results }: LessonState): string {
   if (run.showsTakeaway && act.takeaway !== undefined) return act.takeaway.text;
   const measured = results[act.id];
   const result = run.step === "explain" && measured?.round === run.round ? measured.result : null;
-  if (result?.isTooShort === true) return "That was too short to tell who was right. Shall we play it again?";
+  if (result?.isTooShort === true) return "That was too short to tell who was right. Shall we run it again?";
   // The script's explanation describes the planned outcome, and must not be read out over another one.
   if (result?.isStillDown === true && result.missing !== undefined)
     return "Nobody can write yet: we are still waiting for a site to come back.";
@@ -167,7 +167,7 @@ function isForming({ pod }: ActRun, progress: Progress | null): boolean {
 /** What a break waits for, as a number that a class can work on. */
 function waitingFor(act: Act, run: ActRun, progress: Progress | null): string | null {
   if (progress === null || run.step === "predict" || run.step === "explain") return null;
-  if (isForming(run, progress)) return "The cities are getting to know each other.";
+  if (isForming(run, progress)) return "The cluster is starting up.";
   if (run.asking !== null) return `${run.asking.done.length} of ${run.asking.sites.length} done.`;
   const gate = act.break[run.done]?.when;
   return gate === undefined || isOutOfReach(gate, run) ? null : gateWords(gate, savedSince(run, progress));
@@ -175,8 +175,8 @@ function waitingFor(act: Act, run: ActRun, progress: Progress | null): string | 
 
 function gateWords(gate: Gate, { saved, fromCities }: ReturnType<typeof savedSince>): string | null {
   const more = gate.saved - saved;
-  if (more > 0) return more === 1 ? "One more has to be saved." : `${more} more have to be saved.`;
+  if (more > 0) return more === 1 ? "Waiting for 1 more write." : `Waiting for ${more} more writes.`;
   const cities = gate.fromCities - fromCities;
   if (cities <= 0) return null;
-  return cities === 1 ? "One more city has to take part." : `${cities} more cities have to take part.`;
+  return cities === 1 ? "Waiting for 1 more city to write." : `Waiting for ${cities} more cities to write.`;
 }

@@ -4,6 +4,7 @@ import type { HandStep } from "../protocol/lab/lesson";
 import { type Act, type BreakVerb, isByHand, type Lesson, type PlacedVerb } from "./schema";
 import type { ActRun, LessonState } from "./state";
 import { isTakeawayNext } from "./state";
+import { modeOf } from "./written";
 
 /** What Next does now, in words for the teacher. */
 export function nextWords(lesson: Lesson, { run, isOver }: Pick<LessonState, "run" | "isOver">): string {
@@ -11,14 +12,14 @@ export function nextWords(lesson: Lesson, { run, isOver }: Pick<LessonState, "ru
   if (run === null || act === undefined) return isOver ? "The lesson is over" : beginWords(lesson, 0);
   switch (run.step) {
     case "predict":
-      if (act.task.do === "merge") return "Show what it takes";
-      return act.predict === null ? "Begin" : "Close the question, and begin";
+      if (act.task.do === "merge") return "Show the solution";
+      return act.predict === null ? "Start" : "Close predictions and start";
     case "break":
       if (run.asking !== null)
         return isDisruptive(run.asking.do) ? "Do it for them" : "Stop waiting for them";
       return breakWords(act, run.done) ?? "Watch";
     case "see":
-      return act.heal && act.break.length > 0 ? "Heal, and show what happened" : "Show what happened";
+      return act.heal && act.break.length > 0 ? "Heal and show the result" : "Show the result";
     case "explain":
       return isTakeawayNext(act, run) ? "Show the takeaway" : beginWords(lesson, run.index + 1);
     default:
@@ -28,42 +29,42 @@ export function nextWords(lesson: Lesson, { run, isOver }: Pick<LessonState, "ru
 
 function beginWords({ acts }: Lesson, index: number): string {
   const act = acts[index];
-  return act === undefined ? "End the lesson" : `Begin act ${index + 1}: ${act.title}`;
+  return act === undefined ? "End the lesson" : `Start act ${index + 1}: ${act.title}`;
 }
 
 function breakWords(act: Act, from: number): string | null {
   const line = act.break[from];
-  return line === undefined ? null : lineWords(line);
+  return line === undefined ? null : lineWords(line, act.cluster);
 }
 
 /** What is going to break, as the class is told with the question: the gravest of it, and only that. */
-export function soonWords({ break: lines }: Act): string | null {
+export function soonWords({ break: lines, cluster }: Act): string | null {
   const gravest =
     lines.find((line) => line.do === "crash") ??
     lines.find((line) => line.do === "pause") ??
     lines.find((line) => line.do !== "op");
-  return gravest === undefined ? null : inAMoment(gravest);
+  return gravest === undefined ? null : inAMoment(gravest, cluster);
 }
 
 /** The line to say while the class begins its task and nothing has broken yet; null at any other time. */
-export function untilWords({ break: [first], task }: Act, { step, done }: ActRun): string | null {
+export function untilWords({ break: [first], task, cluster }: Act, { step, done }: ActRun): string | null {
   if (step !== "break" || done > 0 || first === undefined) return null;
   // Where nothing is waited for, the break is there as soon as anybody can book.
   const isAtOnce = first.when === undefined && first.afterMs === 0;
-  return `${task.do === "book" && isAtOnce ? "Do not book yet." : begin[task.do]} ${inAMoment(first)}`;
+  return `${task.do === "book" && isAtOnce ? "Do not book yet." : begin[task.do]} ${inAMoment(first, cluster)}`;
 }
 
 const begin: Readonly<Record<Act["task"]["do"], string>> = {
   vote: "Vote, and keep voting.",
   write: "Write, and keep writing.",
-  book: "Take a seat.",
+  book: "Book a seat.",
   cart: "Fill your cart.",
-  merge: "Write your merge.",
-  none: "Watch the screen.",
+  merge: "Write your merge function.",
+  none: "Watch the projector.",
 };
 
-function inAMoment(line: BreakVerb): string {
-  const words = lineWords(line);
+function inAMoment(line: BreakVerb, cluster: Act["cluster"]): string {
+  const words = lineWords(line, cluster);
   return `In a moment we ${words.charAt(0).toLowerCase()}${words.slice(1)}.`;
 }
 
@@ -74,39 +75,40 @@ const requests: Readonly<Record<HandStep["do"], string>> = {
   heal: "reconnect",
 };
 
-function lineWords(line: BreakVerb): string {
+function lineWords(line: BreakVerb, cluster: Act["cluster"]): string {
+  const primary = modeOf(cluster) === "consensus" ? "the leader" : "the primary";
+  const name = (place: string | undefined) => who(place, primary);
   if (isByHand(line))
-    return `Ask ${"site" in line ? whoIsAsked(line.site) : "everybody"} to ${requests[line.do]}`;
-  if (isFault(line)) return faultOf(line.do).ahead(line, who);
+    return `Ask ${"site" in line ? whoIsAsked(line.site, primary) : "everybody"} to ${requests[line.do]}`;
+  if (isFault(line)) return faultOf(line.do).ahead(line, name);
   switch (line.do) {
     case "promote":
-      return `Let ${who(line.site)} lead`;
+      return `Promote ${name(line.site)}`;
     case "failback":
-      return `Let ${who(line.site)} lead again`;
+      return `Fail back to ${name(line.site)}`;
     case "rejoin":
-      return `Take ${who(line.site)} back`;
+      return `Let ${name(line.site)} rejoin`;
     case "resolve":
     case "op":
-      return "Write something";
+      return "Send a client request";
     case "configure":
-      return "Change the system";
+      return "Reconfigure the cluster";
     default:
       return unreachable(line);
   }
 }
 
-function whoIsAsked(place: string): string {
-  if (place === "$leader") return "the primary";
-  return place === "$few" || place === "$many" ? "half the class" : who(place);
+function whoIsAsked(place: string, primary: string): string {
+  return place === "$few" || place === "$many" ? "half the class" : who(place, primary);
 }
 
 /** Who a place is, in a sentence. */
-function who(place: string | undefined): string {
+function who(place: string | undefined, primary = "the primary"): string {
   switch (place) {
     case "$leader":
-      return "the leader";
+      return primary;
     case "$replicas":
-      return "the copies";
+      return "the replicas";
     case "$random":
       return "one city";
     case "$few":
@@ -121,51 +123,51 @@ function who(place: string | undefined): string {
 /** An accident as a sentence: whom it happens to, and what happens. */
 type AccidentWords = { readonly subject: string; readonly happens: string };
 
-/** "the leader", "dies". */
+/** "the primary", "crashes". */
 export function accidentWords(verb: PlacedVerb): AccidentWords {
   switch (verb.do) {
     case "partition": {
       const [only, ...others] = verb.groups;
       const isOne = others.length === 0 && only?.length === 1 && only[0] !== "$few" && only[0] !== "$many";
-      return isOne ? told(only[0], "is cut off") : { subject: "the room", happens: "is cut in two" };
+      return isOne ? told(only[0], "is cut off") : { subject: "the network", happens: "is partitioned" };
     }
     case "isolate":
       return told(verb.site, "goes offline");
     case "reconnect":
       return told(verb.site, "reconnects");
     case "crash":
-      return told(verb.site, verb.disk === "lost" ? "burns, disk and all" : "dies");
+      return told(verb.site, verb.disk === "lost" ? "crashes with disk loss" : "crashes");
     case "restart":
-      return told(verb.site, "starts again");
+      return told(verb.site, "restarts");
     case "pause":
-      return told(verb.site, "freezes");
+      return told(verb.site, "pauses");
     case "resume":
-      return told(verb.site, "wakes up");
+      return told(verb.site, "resumes");
     case "cut":
     case "pull":
-      return { subject: "a line", happens: "breaks" };
+      return { subject: "a link", happens: "fails" };
     case "mend":
     case "plug":
-      return { subject: "a line", happens: "is mended" };
+      return { subject: "a link", happens: "is restored" };
     case "heal":
-      return { subject: "the network", happens: "is whole again" };
+      return { subject: "the network", happens: "heals" };
     case "link":
-      return { subject: "the network", happens: "gets slow" };
+      return { subject: "the network", happens: "slows down" };
     case "clock":
-      return told(verb.site, `gets a clock that is ${Math.abs((verb.skewMs ?? 0) / 1000)} s wrong`);
+      return told(verb.site, `gets ${Math.abs((verb.skewMs ?? 0) / 1000)} s of clock skew`);
     case "disk":
     case "apply":
-      return told(verb.site, "gets slow");
+      return told(verb.site, "slows down");
     case "promote":
     case "failback":
-      return told(verb.site, "takes the lead");
+      return told(verb.site, "is promoted");
     case "rejoin":
-      return told(verb.site, "comes back");
+      return told(verb.site, "rejoins");
     case "op":
     case "resolve":
-      return { subject: "somebody", happens: "writes something" };
+      return { subject: "a client", happens: "sends a request" };
     case "configure":
-      return { subject: "the system", happens: "is changed" };
+      return { subject: "the cluster", happens: "is reconfigured" };
     default:
       return unreachable(verb);
   }
@@ -175,9 +177,9 @@ function told(place: string | undefined, happens: string): AccidentWords {
   return { subject: who(place), happens: place === "$replicas" ? plural(happens) : happens };
 }
 
-const plurals: Readonly<Record<string, string>> = { is: "are", gets: "get", goes: "go" };
+const plurals: Readonly<Record<string, string>> = { is: "are", crashes: "crash", goes: "go" };
 
-/** "is cut off" of several: "are cut off"; "dies": "die". */
+/** "is cut off" of several: "are cut off"; "pauses": "pause". */
 function plural(happens: string): string {
   const [verb = "", ...rest] = happens.split(" ");
   return [plurals[verb] ?? verb.replace(/s$/, ""), ...rest].join(" ");

@@ -12,8 +12,11 @@ import type { LessonState } from "./state";
  * merged, everybody has a page of their own: `$city` stands for its name until a seat has the task.
  */
 export function taskOf({ task, cluster }: Pick<Act, "task" | "cluster">): ActTask {
-  const mode = cluster.mode ?? presets.find(({ name }) => name === cluster.preset)?.cluster.mode;
-  return { ...task, key: keyOf(task.do, mode === "active-active") };
+  return { ...task, key: keyOf(task.do, modeOf(cluster) === "active-active") };
+}
+
+export function modeOf(cluster: ActCluster): ActCluster["mode"] {
+  return cluster.mode ?? presets.find(({ name }) => name === cluster.preset)?.cluster.mode;
 }
 
 function keyOf(task: ActTask["do"], isMerged: boolean): string {

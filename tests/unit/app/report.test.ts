@@ -49,24 +49,24 @@ test("a textbook's claim stands beside what this class measured, and is left out
   expect(measuredClaims(acts).map(({ measured }) => measured)).toEqual([
     "Yes. Everybody waited 21 s for it.",
     "4.2 s, with timers ten times shorter.",
-    "21 s, with somebody beside it.",
-    "Until it dies: 3 saved writes died with it.",
-    "41 ms a write, and nothing lost.",
+    "21 s, with an operator standing by.",
+    "Until it crashes: the failover lost 3 saved writes.",
+    "41 ms per write, and nothing lost.",
     "True. It cost 14 saved writes.",
-    "It keeps 23 of 23.",
-    "And 11 of its answers were old.",
+    "It kept 23 of 23.",
+    "But we saw 11 stale reads.",
   ]);
   expect(measuredClaims([])).toEqual([]);
   const measuredIn = (id: string, result: Partial<ActResult>) =>
     measuredClaims([{ id, result: aResult(result) }]).map(({ measured }) => measured);
-  expect(measuredIn("by-itself", { nearMs: 4, farMs: 61 })).toEqual(["61 ms there, 4 ms beside the leader."]);
+  expect(measuredIn("by-itself", { nearMs: 4, farMs: 61 })).toEqual(["61 ms there, 4 ms at the primary."]);
   expect(measuredIn("by-itself", { nearMs: 55, farMs: 41 })).toEqual([]);
   const phases = { noticedMs: 3100, decidedMs: 100, savedMs: 1200 };
   expect(measuredIn("by-name", { downMs: 4400, phases, customersWaitMs: 9500 })).toContain(
-    "It leads after 3.2 s, and is found after 9.5 s: names are remembered.",
+    "It was promoted after 3.2 s, but clients found it after 9.5 s: DNS records are cached.",
   );
   expect(measuredIn("nobody-takes-over", { writers: 5, saved: 80 })).toContain(
-    "5 cities took writes, and each has to store all 80.",
+    "5 cities accepted writes, and each has to store all 80.",
   );
 });
 

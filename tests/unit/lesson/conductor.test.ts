@@ -231,7 +231,7 @@ test("the answers of a class are counted for the teacher, and told once the trut
   room.send({ type: "left", seat: "dddddddd" as SeatId });
   expect(teacherPicture(lesson, room.state())).toEqual({
     say: "Ask.",
-    next: "Close the question, and begin",
+    next: "Close predictions and start",
     counts: [1, 2, 0],
     isStopped: false,
   });
@@ -278,8 +278,8 @@ test("what the teacher says is true when it is said: nothing has broken before t
   room.tick(100);
   room.send({ type: "next", atMs: 5000, here });
   expect(says()).toMatchObject({
-    say: "Vote, and keep voting. In a moment we isolate the leader.",
-    next: "Isolate the leader",
+    say: "Vote, and keep voting. In a moment we isolate the primary.",
+    next: "Isolate the primary",
   });
   room.tick(5100);
   expect(says()).toMatchObject({ say: "Break.", next: "Crash the leader" });
@@ -327,14 +327,14 @@ test("every page can be told where a class is, at every step", () => {
   const progress: Progress = { leader: "mumbai" as SiteId, isReady: true, savedBy: { mumbai: 8 } };
   for (let i = 0; i < 12; i += 1) {
     const picture = lessonPicture(lesson, room.state(), { podBeganMs: 0, progress });
-    if (i === 1) expect(picture.act?.question?.soon).toBe("In a moment we crash the leader.");
+    if (i === 1) expect(picture.act?.question?.soon).toBe("In a moment we crash the primary.");
     expect(lessonPictureSchema.parse(picture)).toEqual(picture);
     expect(teacherPictureSchema.parse({ ...teacherPicture(lesson, room.state()), quiet: [] })).toBeTruthy();
     room.send({ type: "next", atMs: i * 5000, here });
     if (i === 1) {
       room.tick(5100);
       const waiting = lessonPicture(lesson, room.state(), { podBeganMs: 0, progress }).act;
-      expect(waiting).toMatchObject({ step: "break", waitingFor: "2 more have to be saved." });
+      expect(waiting).toMatchObject({ step: "break", waitingFor: "Waiting for 2 more writes." });
     }
   }
   expect(lessonPicture(lesson, room.state(), { podBeganMs: 0, progress })).toMatchObject({

@@ -273,7 +273,7 @@ test("the first sentence of a result answers what the class was asked", () => {
   const own = (id: string, result: Partial<ActResult>) =>
     resultHeadline({ id, asks: "lostShare" }, aResult(result), told);
   expect(own("the-tent-is-back", { lostWrites: 1 })).toEqual(["The tent is back.", "1 saved vote is gone."]);
-  expect(own("somebody-comes", { downMs: 20_000 })[1]).toBe("That may happen 15 times a year.");
+  expect(own("somebody-comes", { downMs: 20_000 })[1]).toBe("Five nines allow that 15 times a year.");
   expect(after("downMs", { downMs: 4200 })[0]).toBe("Down for 4.2 seconds.");
 });
 
