@@ -5,9 +5,8 @@ import type { RoomCheck } from "@/lib/session/server/room-check";
 import { isLoopback } from "../_join/join-url";
 import { Address, QrCode } from "../_join/qr-code";
 import { useStore } from "../_kit/use-store";
-import { Wordmark } from "../_kit/wordmark";
 import { DoLink } from "../_seat/do-button";
-import { Frame, Headline, Say } from "../_seat/frame";
+import { Headline, Say } from "../_seat/frame";
 import { HeardMark } from "../_seat/heard";
 import { verdictOf } from "./verdict";
 
@@ -35,28 +34,32 @@ function OpenCheck({ check }: { readonly check: RoomCheck }) {
   if (view.phase === "connecting") return <Waiting headline="One moment." />;
   if (view.phase === "full")
     return (
-      <Waiting headline="Enough devices are here.">
-        More of them would tell nothing new. This one joins as soon as another leaves.
+      <Waiting headline="The room check is full.">
+        It already has enough devices. This one will join when another leaves.
       </Waiting>
     );
-  if (view.phase === "unreached") return <Waiting headline="The lab does not answer." />;
+  if (view.phase === "unreached") return <Waiting headline="The server is not responding." />;
   return <Checked room={view.room} />;
 }
 
 function Waiting({ headline, children }: { readonly headline: string; readonly children?: string }) {
-  const top = (
-    <>
-      <Headline>{headline}</Headline>
-      {children !== undefined && <Say>{children}</Say>}
-    </>
+  return (
+    <main className="min-h-page px-6 pt-5 wide:px-10">
+      <header className="text-words">
+        <Header devices={null} />
+      </header>
+      <div aria-live="polite">
+        <Headline>{headline}</Headline>
+        {children !== undefined && <Say>{children}</Say>}
+      </div>
+    </main>
   );
-  return <Frame header={<Header devices={null} />} top={top} />;
 }
 
 function Header({ devices }: { readonly devices: number | null }) {
   return (
     <>
-      <Wordmark className="text-lead" name="Room check" />
+      <span className="font-strong">Room check</span>
       {devices !== null && (
         <span className="ml-auto font-normal text-muted">
           {devices} {devices === 1 ? "device" : "devices"}
@@ -73,7 +76,7 @@ function Header({ devices }: { readonly devices: number | null }) {
 export function Checked({ room }: { readonly room: Room }) {
   const { headline, rows, todo, more, direct, phonesToCome } = verdictOf(room);
   return (
-    <main className="[--do:var(--text)] [--do-ink:var(--canvas)] flex min-h-dvh flex-col px-6 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))] wide:grid wide:grid-cols-[minmax(0,1.35fr)_minmax(0,1fr)] wide:grid-rows-[auto_auto_minmax(0,1fr)] wide:gap-x-[5vw] wide:px-10 wide:pt-[min(1.75rem,4dvh)] wide:pb-[min(2rem,4dvh)]">
+    <main className="[--do:var(--text)] [--do-ink:var(--canvas)] flex min-h-page flex-col px-6 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))] wide:grid wide:grid-cols-[minmax(0,1.35fr)_minmax(0,1fr)] wide:grid-rows-[auto_auto_minmax(0,1fr)] wide:gap-x-[5vw] wide:px-10 wide:pt-[min(1.75rem,4dvh)] wide:pb-[min(2rem,4dvh)]">
       <header className="flex items-center gap-2.5 text-words font-medium wide:col-span-2">
         <Header devices={room.devices.length} />
       </header>
@@ -133,7 +136,7 @@ const logo = (
 const aloud: Readonly<Record<PathFound["direct"], string>> = {
   trying: "The devices are trying to reach each other.",
   open: "The devices reach each other directly.",
-  blocked: "The devices cannot reach each other directly; the lab passes their messages on.",
+  blocked: "The devices cannot reach each other directly; the server relays their messages.",
 };
 
 /** The lab and two phones: a line where they reach each other, a gap where they do not. */

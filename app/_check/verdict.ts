@@ -36,7 +36,7 @@ export function verdictOf({ devices }: Pick<Room, "devices">): Verdict {
       ...directRow(direct, middle(tried.flatMap((path) => path.directMs ?? []))),
     },
     {
-      name: "Through the lab",
+      name: "Through the server",
       ...(labMs === null ? waiting : { look: "saved" as const, value: msWords(labMs) }),
     },
     {
@@ -47,7 +47,7 @@ export function verdictOf({ devices }: Pick<Room, "devices">): Verdict {
           ? { look: "refused" as const, value: "blocked" }
           : { look: "saved" as const, value: "open" }),
     },
-    { name: "Clocks agree to", ...clockRow(found.flatMap(({ clockMs }) => clockMs ?? [])) },
+    { name: "Clock skew", ...clockRow(found.flatMap(({ clockMs }) => clockMs ?? [])) },
   ];
   const phonesToCome = Math.max(0, Math.min(2 - phones.size, 3 - devices.length));
   const isSlow = labMs !== null && labMs > slowMs;
@@ -73,37 +73,37 @@ function conclusion({
   if (direct === "alone" || phonesToCome > 0) {
     const isOne = phonesToCome === 1;
     return {
-      headline: isOne ? "One more phone." : "Now two phones.",
+      headline: isOne ? "One more phone." : "Add two phones.",
       todo: `Open this page on ${isOne ? "another phone" : "two phones"}.`,
-      more: "In the Wi-Fi that your class will use.",
+      more: "Connect to the Wi-Fi that your class will use.",
     };
   }
   if (isSlow) {
     return {
       headline: `This ${wifi} is slow.`,
       todo: "Use a phone’s hotspot.",
-      more: "Here every vote takes a while to arrive.",
+      more: "On this network, votes will arrive with a noticeable delay.",
     };
   }
   if (polls) {
     return {
       headline: `This ${wifi} will do, slowly.`,
       todo: "Try a phone’s hotspot.",
-      more: "Something here blocks WebSocket. The lesson works without.",
+      more: "This network blocks WebSockets. Lessons still work, using HTTP polling.",
     };
   }
   if (direct === "trying")
-    return { headline: "One moment.", todo: "The devices are trying each other.", more: null };
+    return { headline: "One moment.", todo: "Testing connections between the devices.", more: null };
   if (direct === "blocked") {
     return {
       headline: `This ${wifi} will do.`,
-      todo: "You need to do nothing.",
-      more: "A phone’s hotspot would be faster.",
+      todo: "You are ready to teach.",
+      more: "The server will relay messages. A phone’s hotspot would be faster.",
     };
   }
   return {
     headline: `This ${wifi} is good.`,
-    todo: "You need to do nothing.",
+    todo: "You are ready to teach.",
     more: "The devices reach each other directly.",
   };
 }

@@ -19,13 +19,15 @@ export function Functions({
   if (functions.length === 0)
     return (
       <p className="mt-5.5 text-muted">
-        {isLive ? "Nobody has written one: the one that is right runs." : "Nobody has tried a function yet."}
+        {isLive
+          ? "Nobody wrote a function, so the model answer is running."
+          : "Nobody has tested a function yet."}
       </p>
     );
   return (
     <fieldset className="mt-5.5">
       <legend className="text-muted">
-        {isLive ? "This one runs" : "They have written. This one runs next"}
+        {isLive ? "Function now running" : "Choose the function to run next"}
       </legend>
       {functions.slice(0, shownMost).map((each, i) => (
         <label key={each.code} className="flex min-h-8 items-center gap-2.5 py-0.5">
@@ -34,14 +36,14 @@ export function Functions({
             name="class-function"
             className="size-4 shrink-0 accent-(--text)"
             checked={each.isChosen}
-            onChange={() => void lead("Another function runs", { do: "choose", code: each.code })}
+            onChange={() => void lead("The merge function has changed", { do: "choose", code: each.code })}
           />
           <span className="font-semibold">
             {each.cities === 1 ? "1 city" : `${each.cities} cities`}
             {i === 0 && functions.length > 1 && ", the most common"}
           </span>
           <span className="ml-auto text-note text-muted">
-            {each.wrong === 0 ? "holds" : `${each.wrong} of ${accidents} wrong`}
+            {each.wrong === 0 ? "passes" : `fails ${each.wrong} of ${accidents}`}
           </span>
         </label>
       ))}

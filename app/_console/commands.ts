@@ -48,7 +48,7 @@ export function useCommands(
             ? refused.error.message
             : silent.length === 0
               ? null
-              : `${listWords(silent)} did not answer.`,
+              : `${listWords(silent)} did not respond.`,
       };
       setActions((old) => old.map((action) => (action.id === id ? { ...action, ...result } : action)));
       return refused === undefined;

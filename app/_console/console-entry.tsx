@@ -13,7 +13,7 @@ import { KeyPage } from "./key-page";
 const ConsolePage = later(
   async () => (await import("./console-page")).ConsolePage,
   <MessagePage title="Opening the console">
-    <p role="status">Loading the map and the fault board.</p>
+    <p role="status">Loading the map and controls…</p>
   </MessagePage>,
 );
 
@@ -35,7 +35,7 @@ export function ConsoleEntry({ code }: { readonly code: string }) {
   if (opened === null) {
     return (
       <MessagePage title="Opening the console">
-        <p role="status">Asking the lab server. This takes a moment.</p>
+        <p role="status">Connecting to the lab server…</p>
       </MessagePage>
     );
   }

@@ -72,7 +72,7 @@ export function LabEnded() {
         </a>
       }
     >
-      <p>It was erased or its time was up. The server keeps nothing of it.</p>
+      <p>It has expired or was deleted, and its data is no longer on the server.</p>
     </MessagePage>
   );
 }
@@ -90,27 +90,27 @@ function Connecting() {
   if (!isLate) {
     return (
       <MessagePage title="Opening the console">
-        <p role="status">Asking the lab server. This takes a moment.</p>
+        <p role="status">Connecting to the lab server…</p>
       </MessagePage>
     );
   }
   return (
     <MessagePage
-      title="The lab server does not answer"
+      title="The lab server is not responding"
       actions={
         <>
           <button type="button" className={buttonClass("main", "normal")} onClick={() => location.reload()}>
             Try again
           </button>
           <a href="/" className={buttonClass("plain", "normal")}>
-            To the start page
+            Go to the home page
           </a>
         </>
       }
     >
       <p role="status">
-        Is it running, and is this computer in its network? This page goes on asking, and opens by itself when
-        the server is back.
+        Check that it is running and that this computer is on the same network. The console will open
+        automatically when the server is back.
       </p>
     </MessagePage>
   );

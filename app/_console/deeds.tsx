@@ -29,23 +29,23 @@ export const cityDeeds: readonly CityDeed[] = [
     commands: (_, { id: site }, isDone) => [
       isDone ? { do: "restart", site } : { do: "crash", site, disk: "kept" },
     ],
-    told: ["has crashed", "starts again"],
+    told: ["has crashed", "is restarting"],
   },
   {
-    name: "Freeze",
+    name: "Pause",
     icon: Pause,
     isDone: ({ faults }, { id }) => siteCondition(faults, id).paused,
     commands: (_, { id: site }, isDone) => [{ do: isDone ? "resume" : "pause", site }],
-    told: ["is frozen", "goes on"],
+    told: ["is paused", "has resumed"],
   },
   {
-    name: "Cut off",
+    name: "Isolate",
     icon: Unplug,
     isDone: ({ faults, sites }, { id }) =>
       isSevered(faults, id, "edge") &&
       sites.every((other) => other.id === id || isSevered(faults, id, other.id)),
     commands: (pod, { id }, isDone) => (isDone ? mended(pod, id) : [{ do: "isolate", site: id }]),
-    told: ["is cut off from everybody", "is connected again"],
+    told: ["is isolated", "has reconnected"],
   },
   {
     name: "Clock +4 s",
@@ -92,7 +92,10 @@ const linkDeeds: readonly LinkDeed[] = [
     name: "Cut",
     isDone: (there, back) => isCut(there) && isCut(back),
     commands: (from, to, isDone) => [{ do: isDone ? "mend" : "cut", from, to }],
-    told: [(a, b) => `${a} and ${b} do not hear each other`, (a, b) => `${a} and ${b} hear each other again`],
+    told: [
+      (a, b) => `${a} and ${b} cannot reach each other`,
+      (a, b) => `${a} and ${b} can reach each other again`,
+    ],
   },
   {
     name: "One way",
@@ -102,15 +105,18 @@ const linkDeeds: readonly LinkDeed[] = [
       isDone ? { do: "mend", from, to } : { do: "mend", from: to, to: from },
       ...(isDone ? [] : [{ do: "cut", from, to, oneWay: true } as const]),
     ],
-    told: [(a, b) => `${b} does not hear ${a}`, (a, b) => `${a} and ${b} hear each other again`],
+    told: [
+      (a, b) => `Messages from ${a} to ${b} are dropped`,
+      (a, b) => `${a} and ${b} can reach each other again`,
+    ],
   },
   {
     name: "Slow",
     isDone: (there) => there.delayMs >= slowMs,
     commands: (from, to, isDone) => [{ do: "link", from, to, delayMs: isDone ? 0 : slowMs }],
     told: [
-      (a, b) => `Between ${a} and ${b} everything takes a second longer`,
-      (a, b) => `Between ${a} and ${b} it is quick again`,
+      (a, b) => `Messages between ${a} and ${b} are delayed by a second`,
+      (a, b) => `The delay between ${a} and ${b} is back to normal`,
     ],
   },
   {
@@ -118,8 +124,8 @@ const linkDeeds: readonly LinkDeed[] = [
     isDone: (there) => there.lossPct > 0,
     commands: (from, to, isDone) => [{ do: "link", from, to, lossPct: isDone ? 0 : lossPct }],
     told: [
-      (a, b) => `Of what ${a} and ${b} say, a third is lost on the way`,
-      (a, b) => `Between ${a} and ${b} nothing is lost any more`,
+      (a, b) => `The link between ${a} and ${b} drops ${lossPct}% of messages`,
+      (a, b) => `The link between ${a} and ${b} no longer drops messages`,
     ],
   },
 ];
@@ -201,7 +207,7 @@ function MenuFrame({
 }) {
   return (
     <section
-      aria-label={`What to do to ${name}`}
+      aria-label={`Faults for ${name}`}
       className="w-full rounded-[1.25rem] border border-line bg-surface p-4 shadow-[0_18px_44px_rgb(20_24_31/0.2)]"
     >
       <div className="flex items-baseline gap-3">

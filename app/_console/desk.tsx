@@ -62,11 +62,11 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
     line === null || pod === null
       ? null
       : {
-          words: "Cut along the line",
+          words: "Partition along the line",
           cancel: () => setLine(null),
           go: () => {
             setLine(null);
-            return runHere("The room is split", { do: "partition", groups: groupsOf(line, pod) });
+            return runHere("The network is partitioned", { do: "partition", groups: groupsOf(line, pod) });
           },
         };
   const { lesson, teacher } = lab;
@@ -100,7 +100,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
     >
       {lesson !== null && (
         <aside
-          aria-label="Run of show"
+          aria-label="Lesson plan"
           onClickCapture={ignoreRepeatedClick}
           className="flex min-h-0 flex-col border-line bg-surface px-6 pt-4.5 pb-6 max-lg:border-b lg:border-r"
         >
@@ -150,7 +150,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
               {verdict}
               {!isKeyKept && (
                 <p className="mt-1.5 text-note text-muted">
-                  This browser keeps nothing: only the whole address of this page opens it again.
+                  This browser blocks site data. Save this page's full link to open the console again.
                 </p>
               )}
             </div>
@@ -178,7 +178,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
             {lesson !== null && (
               <Button
                 className="mt-4"
-                onClick={() => void run(`${rehearsal} bots join`, { do: "addBots", count: rehearsal })}
+                onClick={() => void run(`${rehearsal} bots added`, { do: "addBots", count: rehearsal })}
               >
                 Add {rehearsal} bots to rehearse
               </Button>
@@ -189,7 +189,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
           {lesson === null && next !== null && (
             <div className="mb-3 lg:w-[19rem]">
               <button type="button" className="min-h-8 text-note text-muted" onClick={() => setLine(null)}>
-                Take the line away
+                Remove the line
               </button>
               <NextButton step={next} />
             </div>
@@ -227,7 +227,7 @@ function Brand({ code, onCode }: { readonly code: string; readonly onCode: () =>
       <Wordmark />
       <button
         type="button"
-        title="How to join, and everything about this lab"
+        title="Join link and lab settings"
         className="font-mono text-words font-strong tracking-[0.05em]"
         onClick={onCode}
       >
@@ -276,7 +276,7 @@ function Bar({
         rel="noreferrer"
         className={`${look} inset-ring-[1.5px] inset-ring-outline`}
       >
-        Open the screen
+        Open the projector
       </a>
       <button
         type="button"
@@ -284,8 +284,8 @@ function Bar({
         className={`${look} inset-ring-[1.5px] inset-ring-outline aria-pressed:bg-text aria-pressed:text-canvas`}
         onClick={() =>
           void (lab.frozen
-            ? run("The room goes on", { do: "unfreeze" })
-            : run("The room is paused", { do: "freeze" }))
+            ? run("The class has resumed", { do: "unfreeze" })
+            : run("The class is paused", { do: "freeze" }))
         }
       >
         {lab.frozen ? (
@@ -293,7 +293,7 @@ function Bar({
         ) : (
           <Pause aria-hidden="true" className="size-4.5" />
         )}
-        Pause the room
+        Pause the class
       </button>
       <button
         type="button"

@@ -61,14 +61,14 @@ export function JoinPanel({ code, address }: { readonly code: string; readonly a
       </div>
       {isLoopback(address.origin) && (
         <p className="mt-3 text-note">
-          This address only works on this computer. Choose one that the class shares with you.
+          This address only works on this computer. Choose one that students can reach.
         </p>
       )}
       <details className="mt-3" open={isLoopback(address.origin)}>
-        <summary className="w-fit text-note text-muted">Another address</summary>
+        <summary className="w-fit text-note text-muted">Use another address</summary>
         <div className="mt-2 grid gap-3">
           <SelectField
-            label="Students use"
+            label="Address for students"
             value={address.picked}
             onChange={(event) => address.pick(event.target.value)}
             options={[
@@ -86,10 +86,10 @@ export function JoinPanel({ code, address }: { readonly code: string; readonly a
             />
           )}
           <p className="text-caption text-muted">
-            If phones cannot open it: be in the same network, and allow Node.js when the firewall of this
-            computer asks. Addresses of Docker and VPNs are no use to the class.{" "}
+            If phones cannot open the link, check that they are on the same network and that this computer's
+            firewall allows Node.js. Docker and VPN addresses will not work.{" "}
             <a href="/check" target="_blank" rel="noreferrer" className="text-text underline">
-              Check the room
+              Run the room check
             </a>
           </p>
         </div>

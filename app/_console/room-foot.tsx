@@ -38,7 +38,7 @@ export function RoomFoot({
       {quiet.length > 0 && (
         <Count
           value={quiet.length}
-          words={`quiet: ${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`}
+          words={`not yet: ${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`}
         />
       )}
       {pod !== null && (
@@ -86,6 +86,6 @@ const taskWords: Readonly<Record<ActTask["do"], string | null>> = {
   write: "have written",
   book: "have booked",
   cart: "have filled a cart",
-  merge: "have tried a merge",
+  merge: "have tested a function",
   none: null,
 };

@@ -53,7 +53,7 @@ export function RunOfShow({
   return (
     <div className="-mx-2 mt-4.5 flex min-h-0 flex-1 flex-col px-2 wrap-anywhere lg:overflow-y-auto">
       <div className="max-lg:hidden">
-        <ActList acts={acts} from={0} to={present} onJump={onJump} label="Played" />
+        <ActList acts={acts} from={0} to={present} onJump={onJump} label="Earlier acts" />
       </div>
       <section
         key={present}
@@ -94,8 +94,12 @@ export function RunOfShow({
             bots={teacher.meantFor - here}
             run={run}
             lead={lead}
-            why={`Meant for ${teacher.meantFor} cities.`}
-            label={teacher.meantFor > here ? `Add ${counted(teacher.meantFor - here, "bot")}` : "Take all in"}
+            why={`This act is designed for ${teacher.meantFor} cities.`}
+            label={
+              teacher.meantFor > here
+                ? `Add ${counted(teacher.meantFor - here, "bot")}`
+                : "Restart with everyone"
+            }
           />
         )}
         {act !== null && stalled !== undefined && (
@@ -126,13 +130,13 @@ export function RunOfShow({
             rel="noreferrer"
             className="mt-4 inline-block text-words font-city underline"
           >
-            Open the class's report
+            Open the class report
           </a>
         )}
         <ActControls act={act} teacher={teacher} lead={lead} back={back} className="max-lg:hidden" />
       </section>
       <div className="mt-auto pt-6 max-lg:hidden">
-        <ActList acts={acts} from={present + 1} to={acts.length} onJump={onJump} label="Still to come" />
+        <ActList acts={acts} from={present + 1} to={acts.length} onJump={onJump} label="Upcoming acts" />
       </div>
       <details className="mt-4 lg:hidden">
         <summary className="w-fit text-muted">All acts</summary>
@@ -237,17 +241,17 @@ function ActControls({
       className={`mt-4 flex flex-wrap gap-x-4 text-note text-muted [&>button]:min-h-8 [&>button:hover]:text-text ${className}`}
     >
       {back !== null && (
-        <button type="button" title="One step back" onClick={back}>
+        <button type="button" title="Page Up or Left Arrow" onClick={back}>
           Back
         </button>
       )}
       {act !== null && teacher !== null && (
         <>
           <button type="button" onClick={() => void lead("", { do: "act", id: act.id })}>
-            Again
+            Restart act
           </button>
           <button type="button" onClick={() => void lead("", { do: "skip" })}>
-            Skip the rest
+            Skip act
           </button>
           <button
             type="button"
@@ -255,11 +259,11 @@ function ActControls({
             className="aria-pressed:font-strong aria-pressed:text-text"
             onClick={() =>
               void (teacher.isStopped
-                ? lead("The clock goes on", { do: "go" })
-                : lead("The clock stands still", { do: "stop" }))
+                ? lead("The act's timer has resumed", { do: "go" })
+                : lead("The act's timer is paused", { do: "stop" }))
             }
           >
-            Stop the clock
+            Pause timer
           </button>
         </>
       )}
@@ -299,7 +303,7 @@ function Expectations({
   const layout = isLong ? "grid-cols-[minmax(0,1fr)_4rem] py-1 text-note" : "grid-cols-[9rem_1fr] py-0.5";
   return (
     <div className={`mt-5.5 ${className}`}>
-      <p className="text-muted">They expect, for your eyes only</p>
+      <p className="text-muted">Predictions (only you can see these)</p>
       <dl>
         {answers.map((answer, i) => (
           <div key={answer} className={`grid min-h-7 items-center gap-x-2 ${layout}`}>

@@ -31,30 +31,33 @@ export function Verdict({ lab, pod, server, latest }: VerdictProps) {
   return (
     <p role="status" className="text-[1.625rem] leading-tight font-strong tracking-[-0.03em] text-balance">
       {news && server === "connected"
-        ? `${leader.city} leads now.`
+        ? `${leader.city} is the new ${primaryTerm(pod)}.`
         : sentence({ lab, pod, server, latest: isPast ? undefined : latest })}
     </p>
   );
 }
 
+const primaryTerm = (pod: PodPicture | null) =>
+  pod?.view.cluster.mode === "consensus" ? "leader" : "primary";
+
 function sentence({ lab, pod, server, latest }: VerdictProps): string {
-  if (server === "away") return "The lab server is away. This page connects again by itself.";
-  if (latest?.state === "refused") return `That was refused: ${latest.note}`;
-  if (lab.frozen) return "The room is paused.";
+  if (server === "away") return "The lab server is unreachable. Reconnecting…";
+  if (latest?.state === "refused") return `That did not work. ${latest.note}`;
+  if (lab.frozen) return "The class is paused.";
   // A step of the lesson is told by the run of show.
   const isTold = latest !== undefined && latest.text !== "";
   if (isTold && latest.state === "pending") return `${latest.text}…`;
   const stuck = pod === null ? null : whyAllWait(pod);
   if (stuck !== null) return stuck;
   if (isTold) return [latest.follows ?? `${latest.text}.`, latest.note].filter(Boolean).join(" ");
-  if (lab.lesson?.isOver === true) return "Everybody can take the report home.";
-  if (pod === null) return "Cities light up as people join.";
+  if (lab.lesson?.isOver === true) return "The class report is ready.";
+  if (pod === null) return "Cities light up as students join.";
   if (pod.sites.every(({ status }) => status === "empty")) return "Nobody is here yet.";
   if (pod.outage !== null && pod.outage.firstOkMs === null) return "Nobody can write.";
   if (pod.sides.length > 0) return riftHeadline(pod.sides);
   // Cities that have not come together yet are not down.
   const isForming = lab.lesson?.act?.isForming === true;
-  return (isForming ? null : brokenWords(pod)) ?? "Drag a line through the room";
+  return (isForming ? null : brokenWords(pod)) ?? "Drag across the map to partition it";
 }
 
 /** So many sentences are read at a glance; more of them are counted. */
@@ -70,17 +73,17 @@ function brokenWords(pod: PodPicture): string | null {
   const leader = pod.sites.find(({ id }) => id === pod.view.primary);
   // A city that is well has no sentence of its own, and who leads now is what one wants to know.
   if (sentences.length === 1 && leader !== undefined && wordsOf(pod, leader) === null)
-    return `${sentences[0]} ${leader.city} leads.`;
+    return `${sentences[0]} ${leader.city} is the ${primaryTerm(pod)}.`;
   return sentences.length <= mostTold
     ? sentences.join(" ")
-    : `${sentences[0]} ${sentences.length - 1} more cities are not well.`;
+    : `${sentences[0]} ${sentences.length - 1} more cities have faults.`;
 }
 
 function wordsOf({ faults }: PodPicture, { id, city, status, isUnreachable }: SitePicture): string | null {
   const { paused, skewMs } = siteCondition(faults, id);
   if (isUnreachable) return `${city} is unreachable.`;
   if (status === "dead") return `${city} is down.`;
-  if (paused) return `${city} is frozen.`;
+  if (paused) return `${city} is paused.`;
   if (skewMs === 0) return null;
   return `${city}'s clock is ${Math.abs(skewMs) / 1000} s ${skewMs > 0 ? "fast" : "slow"}.`;
 }

@@ -6,7 +6,7 @@ export function MessagePage({
   children,
   actions,
 }: {
-  readonly title: string;
+  readonly title: ReactNode;
   readonly children: ReactNode;
   readonly actions?: ReactNode;
 }) {

@@ -2,7 +2,7 @@ import { expect, type Page } from "@playwright/test";
 import { startSchoolProxy } from "../school-proxy";
 import { command, createLab } from "./lab-server";
 import { test } from "./story";
-import { meshed, openClass, pressNext, primaryOf, run, state, until } from "./tabs";
+import { meshed, openClass, pressNext, primaryOf, run, showTakeaway, state, until } from "./tabs";
 
 test("where WebSocket is forbidden and WebRTC is blocked, a class plays a whole act over plain requests", {
   tag: "@long",
@@ -36,9 +36,12 @@ test("where WebSocket is forbidden and WebRTC is blocked, a class plays a whole 
   await step("Predict");
   await pressNext(teacher);
   await step("Explain");
+  await showTakeaway(teacher);
   await pressNext(teacher); // The takeaway.
   await pressNext(teacher);
-  await expect(teacher.getByRole("list", { name: "Played" })).toContainText(/The primary crashes\s*\d+ lost/);
+  await expect(teacher.getByRole("list", { name: "Earlier acts" })).toContainText(
+    /The primary crashes\s*\d+ lost/,
+  );
   expect(proxy.count("refuses")).toBeGreaterThan(0);
   proxy.close();
 });

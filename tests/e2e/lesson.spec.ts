@@ -1,7 +1,7 @@
 import { type Browser, devices, expect, type Locator, type Page } from "@playwright/test";
 import { createLab } from "./lab-server";
 import { test } from "./story";
-import { pressNext } from "./tabs";
+import { pressNext, showTakeaway } from "./tabs";
 
 /** A student's device, with a browser of its own. */
 async function student(browser: Browser, address: string, isPhone: boolean): Promise<Page> {
@@ -64,8 +64,9 @@ test("fifty minutes' lesson with five laptops, a phone and bots: from the lobby 
     }
     await step("Explain");
     // The phone never votes, whatever the world's clients save in its city.
-    await expect(teacher.getByText(/quiet: Mumbai/)).toBeVisible();
+    await expect(teacher.getByText(/not yet: Mumbai/)).toBeVisible();
     await expect(headline).toHaveText(shows, { timeout: 30_000 });
+    await showTakeaway(teacher);
   }
 
   await pressNext(teacher);

@@ -67,7 +67,7 @@ test("a teacher makes a lesson hers, tries it, plays it with a class, and passes
   await pressNext(page);
   await expect(now.getByRole("heading")).toHaveText("The lesson is over");
   const report = page.waitForEvent("popup");
-  await page.getByRole("link", { name: "Open the class's report" }).click();
+  await page.getByRole("link", { name: "Open the class report" }).click();
   await expect((await report).getByText(title)).toBeVisible();
   await expect((await report).getByText("“No, some are gone”")).toBeVisible();
 

@@ -1,7 +1,7 @@
 import { type Browser, devices, expect, type Locator, type Page } from "@playwright/test";
 import { command, createLab } from "./lab-server";
 import { test } from "./story";
-import { openClass, pressNext, type Tab } from "./tabs";
+import { openClass, pressNext, showTakeaway, type Tab } from "./tabs";
 
 const laptop = { viewport: { width: 1366, height: 768 } };
 async function open(browser: Browser, address: string, device: object): Promise<Page> {
@@ -59,9 +59,10 @@ test("a class writes its merge on three laptops and a phone, one of them runs ev
   await pressNext(teacher);
   await expect(headline).toContainText("Only the history can tell you which.");
 
+  await showTakeaway(teacher);
   await pressNext(teacher);
   await expect(now.getByRole("heading")).toHaveText("3 Your merge runs");
-  await expect(now.getByText("This one runs")).toBeVisible();
+  await expect(now.getByText("Function now running")).toBeVisible();
   const seats = [phone, writer, beginner, watcher];
   // Whoever taps before the new act's cities are up taps again.
   await expect(async () => {

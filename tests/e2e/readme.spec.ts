@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { test } from "./story";
-import { openSeat, pressNext, siteOf } from "./tabs";
+import { openSeat, pressNext, showTakeaway, siteOf } from "./tabs";
 
 /** The numbered steps of the README's first lesson. */
 const steps = (
@@ -45,7 +45,7 @@ test("the README's first lesson goes as the README says", { tag: "@long" }, asyn
   await page.goto(server.origin);
   await pressed(page, 1);
   const opening = context.waitForEvent("page");
-  await page.getByRole("link", { name: "Open the screen" }).click();
+  await page.getByRole("link", { name: "Open the projector" }).click();
   const screen = await opening;
   const code = /console\/(\w+)/.exec(page.url())?.[1];
   const tabs: Page[] = [];
@@ -77,6 +77,7 @@ test("the README's first lesson goes as the README says", { tag: "@long" }, asyn
   tabs.push(back.page);
   await expect(screen.getByLabel("Failover times")).toContainText("Mumbai shut down");
 
+  await showTakeaway(page, "PageDown");
   await beginAct("Take the primary offline");
   await voteUntil(tabs, shows(/^Failover took/));
   await expect(screen.getByLabel("Failover times").getByRole("listitem")).toHaveText([
@@ -84,11 +85,13 @@ test("the README's first lesson goes as the README says", { tag: "@long" }, asyn
     /failure timeout/,
   ]);
 
+  await showTakeaway(page, "PageDown");
   await beginAct("Half the class goes offline");
   await voteUntil(tabs, shows(/Last-write-wins kept/));
   const hasReceipt = (tab: Page) => tab.getByText(/saved, then lost/).isVisible();
   await expect.poll(async () => Promise.all(tabs.map(hasReceipt))).toContain(true);
 
+  await showTakeaway(page, "PageDown");
   await beginAct("with a CRDT");
   await voteUntil(tabs, shows(/^(\d+) votes were cast\.\s*The CRDT kept \1\./));
 });

@@ -14,9 +14,9 @@ test("a device for which the room check has no place says so, and is in as soon 
   await expect.poll(() => others.every(({ connected }) => connected)).toBe(true);
   await page.goto(`${server.origin}/check`);
   const headline = page.getByRole("heading", { level: 1 });
-  await expect(headline).toHaveText("Enough devices are here.");
+  await expect(headline).toHaveText("The room check is full.");
   others[0]?.close();
   await expect(page.getByText(`${devicesMax} devices`)).toBeVisible();
-  await expect(headline).not.toHaveText("Enough devices are here.");
+  await expect(headline).not.toHaveText("The room check is full.");
   for (const socket of others) socket.close();
 });

@@ -23,12 +23,12 @@ test("where a browser may keep no site data a class is led, watched and joined, 
   const heal = teacher.getByRole("button", { name: "Heal everything" });
   await expect(heal).toBeVisible();
   await expect(teacher.evaluate(() => sessionStorage.length)).rejects.toThrow("Access is denied");
-  await expect(teacher.getByText("only the whole address of this page opens it again")).toBeVisible();
+  await expect(teacher.getByText("Save this page's full link")).toBeVisible();
   await teacher.reload();
   await expect(heal).toBeVisible();
 
   const opening = context.waitForEvent("page");
-  await teacher.getByRole("link", { name: "Open the screen" }).click();
+  await teacher.getByRole("link", { name: "Open the projector" }).click();
   const wall = await opening;
   await expect(wall.getByRole("heading", { name: "Scan to join" })).toBeVisible();
   const student = await context.newPage();

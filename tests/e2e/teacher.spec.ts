@@ -1,7 +1,7 @@
 import { expect, type Locator } from "@playwright/test";
 import { command, createLab } from "./lab-server";
 import { test } from "./story";
-import { meshed, openClass, pressNext, until } from "./tabs";
+import { meshed, openClass, pressNext, showTakeaway, until } from "./tabs";
 
 /** As somebody who has no pointer gets there. */
 async function tabTo(control: Locator): Promise<void> {
@@ -46,9 +46,12 @@ test("a teacher rehearses an act: bots fill the class, the space bar leads, and 
   // A presenter's clicker sends this.
   await pressNext(page, "PageDown");
   await step("Explain");
+  await showTakeaway(page);
   await pressNext(page); // The takeaway.
   await pressNext(page);
-  await expect(page.getByRole("list", { name: "Played" })).toContainText(/The primary crashes\s*\d+ lost/);
+  await expect(page.getByRole("list", { name: "Earlier acts" })).toContainText(
+    /The primary crashes\s*\d+ lost/,
+  );
 });
 
 test("a line through the room shows both sides before it cuts; one button heals links, clocks and crashes", async ({
@@ -76,7 +79,7 @@ test("a line through the room shows both sides before it cuts; one button heals 
   await console.getByRole("button", { name: "Crash" }).click();
   await expect(console.getByRole("button", { name: "Crash" })).toHaveAttribute("aria-pressed", "true");
   await console.getByRole("button", { name: "Heal everything" }).click();
-  await expect(console.getByRole("status")).toContainText("Every city is up, hears every other");
+  await expect(console.getByRole("status")).toContainText("Every city is up and connected");
   await meshed(tabs);
   for (const name of ["Clock +4 s", "Crash"])
     await expect(console.getByRole("button", { name })).toHaveAttribute("aria-pressed", "false");
@@ -92,9 +95,9 @@ test("an act that is meant for more cities than are here says so, and one press 
   await expect(page.getByText("3 bots")).toBeVisible({ timeout: 60_000 });
   await page.getByRole("button", { name: "Two of five crash" }).click();
   const now = page.getByRole("region", { name: "Now" });
-  await expect(now).toContainText("Meant for 5 cities.");
+  await expect(now).toContainText("designed for 5 cities.");
   await now.getByRole("button", { name: "Add 2 bots" }).click();
-  await expect(now).not.toContainText("Meant for", { timeout: 30_000 });
+  await expect(now).not.toContainText("designed for", { timeout: 30_000 });
   await expect(page.getByRole("button", { name: /, (primary|replica), epoch/ })).toHaveCount(5, {
     timeout: 60_000,
   });

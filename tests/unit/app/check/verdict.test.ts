@@ -25,12 +25,12 @@ const read = (headline: string) => headline.replaceAll("\u2060", "");
 
 test("the room check says first whether the network will do, and then what to do", () => {
   const blocked = verdictOf(room({ direct: "blocked", directMs: null, labMs: 24 }));
-  expect([read(blocked.headline), blocked.todo]).toEqual(["This Wi-Fi will do.", "You need to do nothing."]);
+  expect([read(blocked.headline), blocked.todo]).toEqual(["This Wi-Fi will do.", "You are ready to teach."]);
   expect(blocked.rows.map(({ name, value }) => `${name}: ${value}`)).toEqual([
     "Phone to phone: blocked",
-    "Through the lab: 24 ms",
+    "Through the server: 24 ms",
     "WebSocket: open",
-    "Clocks agree to: 0.1 s",
+    "Clock skew: 0.1 s",
   ]);
   expect(read(verdictOf(room({ direct: "open", directMs: 3, labMs: 9 })).headline)).toBe(
     "This Wi-Fi is good.",
@@ -47,7 +47,7 @@ test("a device that is alone is asked for two phones, and compared with the lab'
     devices: [{ id: "laptop00", found: { kind: "laptop", socket: "websocket", clockMs: 4_000, paths: [] } }],
   });
   expect(alone.direct).toBe("alone");
-  expect(alone.rows.at(-1)).toEqual({ look: "refused", name: "Clocks agree to", value: "4 s" });
+  expect(alone.rows.at(-1)).toEqual({ look: "refused", name: "Clock skew", value: "4 s" });
 });
 
 test("a laptop that reaches one phone knows nothing yet of what lies between two phones", () => {
