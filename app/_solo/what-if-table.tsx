@@ -134,7 +134,7 @@ function Row({
         <button type="button" className="text-left hover:underline" onClick={() => onOpen(variant)}>
           <b className="font-strong text-base">{name}</b> <span className="text-muted">{detail}</span>
           {isMine && (
-            <span className="ml-3 rounded-full bg-text px-3 py-0.5 whitespace-nowrap max-sm:ml-1 max-sm:px-2 text-note font-strong text-canvas">
+            <span className="ml-3 max-sm:inline-block rounded-full bg-text px-3 py-0.5 whitespace-nowrap max-sm:ml-1 max-sm:px-2 text-note font-strong text-canvas">
               {whose === "class" ? "your class" : "yours"}
             </span>
           )}

@@ -138,10 +138,12 @@ const toolsForPages = [
   "solo/price",
   "solo/recorded-run",
   "solo/replay",
+  "solo/resample",
   "solo/scripts",
   "solo/solo",
   "solo/time",
   "solo/what-if",
+  "solo/workload",
 ].map((name) => `lib/tools/${name}`);
 
 test("server never imports app or session, app never imports server or the simulator", () => {
