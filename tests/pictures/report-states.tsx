@@ -73,7 +73,7 @@ export const aReport: ClassReport = {
         phases,
         lostWrites: 3,
         staleReads: 5,
-        cause: "Mumbai had copied them to nobody.",
+        cause: "Mumbai had not replicated them yet.",
       },
       lostBy: lostBy(["tokyo", 1], ["lagos", 1], ["lima", 1]),
     }),
@@ -89,7 +89,7 @@ export const aReport: ClassReport = {
       ["all votes kept", [11, 3, 0]],
       {
         ...{ lostWrites: 14, staleReads: 11, conflicts: 1 },
-        cause: "South wrote later, so last write wins kept South’s page.",
+        cause: "South wrote later, so last-write-wins kept South’s page.",
         lostBy: lostBy(
           ["tokyo", 3],
           ["montreal", 3],

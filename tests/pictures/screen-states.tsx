@@ -25,7 +25,7 @@ const whyNot = [
 const failover = aResult({
   ...{ downMs: 4200, phases: { noticedMs: 3100, decidedMs: 400, savedMs: 700 }, lostWrites: 3, truth: 1 },
   lostBy: (["lagos", "lima", "tokyo"] as SiteId[]).map((site) => ({ site, count: 1 })),
-  ...{ cause: "Mumbai had copied them to nobody", staleReads: 5 },
+  ...{ cause: "Mumbai had not replicated them yet", staleReads: 5 },
 });
 const lost = { tokyo: 3, montreal: 3, london: 2, beijing: 2, almaty: 2, istanbul: 1, helsinki: 1 };
 const merge = aResult({
@@ -297,7 +297,7 @@ const labs: Readonly<Record<string, LabPicture>> = {
         ...{ asks: "lostShare", shows: "merge", expected: [8, 4] },
         result: aResult({
           ...{ lostWrites: 10, truth: 1, lostBy: [{ site: "lima" as SiteId, count: 10 }] },
-          cause: "Lima had a slow clock, so last write wins took older writes for newer ones",
+          cause: "Lima had a slow clock, so last-write-wins kept older writes over newer ones",
         }),
       },
     ]),

@@ -67,7 +67,10 @@ const acts: readonly (readonly [string, (result: ActResult) => void])[] = [
     "leader-dies",
     (result) => {
       expect(result.lostWrites).toBeGreaterThanOrEqual(10);
-      expect(result).toMatchObject({ truth: 1, cause: expect.stringContaining("had copied them to nobody") });
+      expect(result).toMatchObject({
+        truth: 1,
+        cause: expect.stringContaining("had not replicated them yet"),
+      });
     },
   ],
   ["copy-first", ({ lostWrites }) => expect(lostWrites).toBe(0)],

@@ -59,7 +59,7 @@ test("a leader that dies cut off from its copies: whose votes are gone, why, and
   expect(result.lostWrites).toBeGreaterThan(20);
   expect(result.lostBy.map(({ site }) => site).sort()).toEqual([...sites].sort());
   expect(sum(result.lostBy)).toBe(result.lostWrites);
-  expect(result.cause).toBe("London had copied them to nobody");
+  expect(result.cause).toBe("London had not replicated them yet");
   const { noticedMs = 0, decidedMs = 0, savedMs = 0 } = result.phases ?? {};
   expect(noticedMs + decidedMs + savedMs).toBeCloseTo(result.downMs);
   expect(result.downMs).toBeGreaterThan(2000);
@@ -77,7 +77,7 @@ test("the same votes under three rules: last write wins keeps those of the side 
   const { result, measures, report } = play({ mode: "active-active", merge: "lww" }, split, "site");
   const { merges } = result;
   expect(result.lostWrites).toBe(report.metrics.lostWrites);
-  expect(result.cause).toBe("South wrote later, so last write wins kept South’s writes");
+  expect(result.cause).toBe("South wrote later, so last-write-wins kept South’s writes");
   expect(merges?.bySide).toMatchObject([{ name: "North", kept: 0 }, { name: "South" }]);
   const [ofNorth = 0, ofSouth = 0] = merges?.siblings ?? [];
   expect(merges?.crdt).toBe(ofNorth + ofSouth);
@@ -135,14 +135,14 @@ test("where a clock went back it is the reason, and not that cities wrote at onc
   const lww = { mode: "active-active", merge: "lww" };
   const { result } = play(lww, [{ atMs: 5000, do: "clock", site: "lima", jumpMs: -5000 }], "site");
   expect(result.lostBy[0]?.site).toBe("lima");
-  expect(result.cause).toBe("Lima had a slow clock, so last write wins took older writes for newer ones");
+  expect(result.cause).toBe("Lima had a slow clock, so last-write-wins kept older writes over newer ones");
 });
 
 test("where more writes meet by chance than a slow clock loses, both are told, and what the clock cost", () => {
   const back = [{ atMs: 5000, do: "clock", site: "lima", jumpMs: -5000 }];
   const { result } = play({ mode: "active-active", merge: "lww" }, back, "site", { delayMs: 200 });
   const [, cost] =
-    /^Lima had a slow clock, which cost (\d+)\. Other writes met/.exec(result.cause ?? "") ?? [];
+    /^Lima had a slow clock, which lost (\d+)\. The rest were concurrent/.exec(result.cause ?? "") ?? [];
   expect(Number(cost)).toBeGreaterThan(0);
   expect(Number(cost)).toBeLessThanOrEqual(result.lostBy.find(({ site }) => site === "lima")?.count ?? 0);
 });
@@ -166,7 +166,7 @@ test("over real distances last write wins loses votes with nothing broken, and t
   const { result, report } = play(lww, [], "site", { delayMs: "geographic" });
   expect(result.lostWrites).toBeGreaterThan(5);
   expect(result.lostWrites).toBe(report.metrics.lostWrites);
-  expect(result.cause).toBe("Cities wrote at the same instant, and each time last write wins keeps one");
+  expect(result.cause).toBe("Cities wrote concurrently, and last-write-wins kept only one write each time");
 });
 
 test("in a cut of two seconds the leader's small side has saved nothing, though its trace comes late", () => {

@@ -69,15 +69,13 @@ test.each([
 ] as const)("a cut is not blamed for votes that met %s it", (_, writing) => {
   const { kinds, cause } = told({ writing });
   expect(kinds).toEqual(["overwritten"]);
-  expect(cause).toMatch(/at the same instant/);
+  expect(cause).toMatch(/concurrent/);
 });
 
 test("where most votes met by chance, the wall says how many the cut cost", () => {
   const { reasons, cause } = told({ writing: [0, cutMs + 1_000] });
   const across = reasons.filter(({ kind }) => kind === "other-side");
-  expect(cause).toBe(
-    `Frankfurt wrote later, which cost ${across.length}. Other writes met at the same instant`,
-  );
+  expect(cause).toBe(`Frankfurt wrote later, which lost ${across.length}. The rest were concurrent writes`);
 });
 
 test("a side is not said to have written later where only its clock says so", () => {
@@ -95,7 +93,7 @@ test.each([
 ])("what %s dropped across a cut is not laid to last write wins", (_, mix, cluster) => {
   const { kinds, cause } = told({ writing: [cutMs + 500, healMs - 500], cluster, mix });
   expect(kinds).toEqual(["rule"]);
-  expect(cause).not.toMatch(/last write wins/);
+  expect(cause).not.toMatch(/last-write-wins/);
 });
 
 test.each([
@@ -118,7 +116,7 @@ const leaderCutOff = {
 test("copies that were rewound after the heal had still been made", () => {
   const { reasons, cause } = told(leaderCutOff);
   expect(reasons.at(0)).toMatchObject({ kind: "not-copied", leader: "mumbai", copies: 2 });
-  expect(cause).toMatch(/^Mumbai had copied them to \w+ and \w+ only$/);
+  expect(cause).toMatch(/^Mumbai had replicated them only to \w+ and \w+$/);
 });
 
 test("a disk that was lost before a write was made is not why that write is gone", () => {
@@ -135,7 +133,7 @@ test("a city that wakes and adds to an old total is named, not chance", () => {
     { atMs: 3_500, do: "resume", site: "mumbai" },
   ];
   const { cause } = told({ writing: [0, 3_400], faults });
-  expect(cause).toMatch(/^Mumbai wrote later without having seen them/);
+  expect(cause).toMatch(/^Mumbai wrote later without seeing them/);
 });
 
 test("a vote that died with the disk of a single server is laid to that disk, whoever had saved it before", () => {

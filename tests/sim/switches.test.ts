@@ -200,7 +200,7 @@ function checksAcross(from: string, to: string) {
 
 test("what many writers did is no broken promise of the system after them, and no split brain", () => {
   const checks = checksAcross("dynamodb-global-tables", "etcd-raft");
-  expect(checks.linearizable?.text).toContain("before the cluster was last told to change");
+  expect(checks.linearizable?.text).toContain("before the cluster was last reconfigured");
   expect(checks["split-brain"]?.verdict).toBe("holds");
 });
 

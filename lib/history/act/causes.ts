@@ -39,10 +39,10 @@ function erasedBecause({ lost, savedAt, nameOf }: Circumstances): string {
     return `${nameOf(author)} was still unreachable when the act ended`;
   const others = lost.map((write) => copiesOf(write, savedAt(write.op)));
   if (2 * others.filter((sites) => sites.length === 0).length >= lost.length)
-    return `${nameOf(author)} had copied them to nobody`;
+    return `${nameOf(author)} had not replicated them yet`;
   const few = others.reduce((a, b) => (b.length > a.length ? b : a));
   const whom = few.length > 2 ? `${few.length} cities` : listOf(few.map(nameOf));
-  return `${nameOf(author)} had copied them to ${whom} only`;
+  return `${nameOf(author)} had replicated them only to ${whom}`;
 }
 
 /** A write that came so much later did not meet the other by chance: its city was frozen, or far behind. */
@@ -50,20 +50,18 @@ const instantMs = 1_000;
 
 function overwrittenBecause(found: Circumstances): string {
   const { lost, winnerOver, cut, rule, fast, slow, nameOf } = found;
-  if (rule === "crdt" || rule === "bounded")
-    return "Of two plain values a CRDT keeps one, whenever they were written";
-  if (found.isByUpdates) return "Of two versions the one with more updates stays, whichever is later";
-  if (!rule.startsWith("lww"))
-    return "Cities wrote without seeing each other, and the rule did not keep it all";
+  if (rule === "crdt" || rule === "bounded") return "A CRDT register keeps only one of two concurrent values";
+  if (found.isByUpdates) return "The version with more updates wins, even if it is older";
+  if (!rule.startsWith("lww")) return "Cities wrote concurrently, and the merge rule discarded some writes";
   // A hybrid logical clock never orders a write before one that its site has seen, so clock skew loses
   // writes only across a cut.
   const [pace, wrong] = fast.length > 0 ? ["fast", fast] : ["slow", [...new Set(slow)]];
   if (wrong.length > 0 && (rule !== "lww-hlc" || cut !== null)) {
     const clock = `${listOf(wrong.map(nameOf))} had a ${pace} clock`;
     if (pace === "fast" || 2 * slow.length > lost.length)
-      return `${clock}, so last write wins took older writes for newer ones`;
+      return `${clock}, so last-write-wins kept older writes over newer ones`;
     // In a large class more writes meet by chance than one city makes, and the clock is still what was broken.
-    if (cut === null) return `${clock}, which cost ${slow.length}. Other writes met at the same instant`;
+    if (cut === null) return `${clock}, which lost ${slow.length}. The rest were concurrent writes`;
   }
   const pairs = lost.flatMap((write) => {
     const winner = winnerOver(write);
@@ -75,7 +73,7 @@ function overwrittenBecause(found: Circumstances): string {
   const late = pairs.filter(({ write, winner }) => winner.atMs - write.atMs > instantMs);
   if (winners.length === 0 && 2 * late.length > lost.length) {
     const unaware = commonest(late.map(({ winner }) => winner.author ?? ""));
-    return `${nameOf(unaware)} wrote later without having seen them, and the later write stays`;
+    return `${nameOf(unaware)} wrote later without seeing them, and the later write wins`;
   }
   return concurrentBecause(lost.length, winners);
 }
@@ -83,15 +81,15 @@ function overwrittenBecause(found: Circumstances): string {
 /** The cause where last write wins cost so many writes; `winners` has the side that won for each that a cut cost. */
 function concurrentBecause(lost: number, winners: readonly string[]): string {
   if (winners.length === 0)
-    return "Cities wrote at the same instant, and each time last write wins keeps one";
+    return "Cities wrote concurrently, and last-write-wins kept only one write each time";
   const side = commonest(winners);
   const isOneSided = 3 * winners.filter((name) => name === side).length >= 2 * winners.length;
-  const because = isOneSided ? `${side} wrote later` : "Neither side heard the other";
+  const because = isOneSided ? `${side} wrote later` : "Both sides accepted writes";
   if (2 * winners.length < lost)
-    return `${because}, which cost ${winners.length}. Other writes met at the same instant`;
+    return `${because}, which lost ${winners.length}. The rest were concurrent writes`;
   return isOneSided
-    ? `${because}, so last write wins kept ${sideInside(side)}’s writes`
-    : `${because}, and of each two writes the later one stays`;
+    ? `${because}, so last-write-wins kept ${sideInside(side)}’s writes`
+    : `${because}, and the later write won each conflict`;
 }
 
 /** The site of each write that lost to an older one because that site's clock was slow. */

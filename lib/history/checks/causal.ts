@@ -10,7 +10,7 @@ import { abortedRead, type CheckOp, type History, named, versionName } from "./r
 export function checkCausal(history: History): Finding {
   const ready = prepared(history);
   if ("verdict" in ready) return ready;
-  return stalePast(ready) ?? holds("Every read saw at least everything in its own past.", ready.steps);
+  return stalePast(ready) ?? holds("Every read saw every write in its causal past.", ready.steps);
 }
 
 /**
@@ -93,7 +93,7 @@ function stalePast(graph: CausalGraph): Finding | null {
     if (source !== undefined && !graph.happenedBefore(source, write)) continue;
     const text =
       `${named(reader)} returned ${versionName(reader.version)}, although ${named(writer)}, ` +
-      "which came after that, was in its past.";
+      "a later write, was in its causal past.";
     return violated(
       `key ${reader.key}`,
       source === undefined ? [writer.id, reader.id] : [reader.version ?? "", writer.id, reader.id],

@@ -97,14 +97,12 @@ function reservationOf(
   shown: readonly ReportOp[],
   events: readonly TraceEvent[],
 ): string {
-  if (promised !== "yes") return " (This cluster does not promise it.)";
-  return shown.some(beforeLastChange(events))
-    ? " (It began before the cluster was last told to change.)"
-    : "";
+  if (promised !== "yes") return " (This cluster does not guarantee it.)";
+  return shown.some(beforeLastChange(events)) ? " (It began before the cluster was last reconfigured.)" : "";
 }
 
 function notPromised(check: CheckName, mode: string): CheckResult {
-  const text = `${check} has no meaning for this cluster, which is ${mode}.`;
+  const text = `${check} does not apply to a cluster in ${mode} mode.`;
   return { check, verdict: "not-promised", scope: "all", witness: null, text };
 }
 
@@ -119,7 +117,7 @@ function checkConvergence(
   showing: (key: string) => readonly SiteAtEnd[],
   isProvisional: boolean,
 ): Finding {
-  if (sites.length < 2) return noEvidence("There are no two sites to compare.");
+  if (sites.length < 2) return noEvidence("There are fewer than two sites to compare.");
   const steps = sites.reduce((sum, { state }) => sum + Object.keys(state.keys).length, 0);
   if (!isProvisional) {
     const thin = thinAir(ops, sites);
@@ -136,8 +134,8 @@ function checkConvergence(
   }
   const keys = keysOf(sites);
   if (keys.length > 0 && keys.every((key) => showing(key).length < 2))
-    return noEvidence("No key is kept at two sites.");
-  return holds("All sites end with the same keys and values, each of them written by somebody.", steps);
+    return noEvidence("No key is stored at more than one site.");
+  return holds("All sites end with the same keys and values, all written by clients.", steps);
 }
 
 /** Two sites that should show the same of a key and do not; null where there are none. */
@@ -156,7 +154,7 @@ function thinAir(ops: readonly ReportOp[], sites: readonly SiteAtEnd[]) {
   for (const { site, versions } of sites) {
     for (const [key, version] of Object.entries(versions)) {
       if (version === null || (status.get(version) ?? "fail") !== "fail") continue;
-      const why = status.has(version) ? "a write that had been refused" : "which nobody wrote";
+      const why = status.has(version) ? "a write that had been rejected" : "which nobody wrote";
       return { key, version, text: `${site} ends with ${version} on key ${key}, ${why}.` };
     }
   }
@@ -192,11 +190,14 @@ function checkLostUpdate(
     const winner = by === undefined ? undefined : writes.get(by);
     const text =
       winner !== undefined && saw(write, winner)
-        ? `${id} was acknowledged and its author had seen ${by}, but the rule put ${by} after it on key ${write.key}.`
-        : `${id} was acknowledged and then gave way to ${by ?? "another write"} on key ${write.key}, and neither author had seen the other's write.`;
+        ? `${id} was acknowledged and its author had seen ${by}, but the merge rule ordered ${by} after it on key ${write.key}.`
+        : `${id} was acknowledged and then overwritten by ${by ?? "another write"} on key ${write.key}, and neither author had seen the other's write.`;
     return violated(`key ${write.key}`, by === undefined ? [id] : [id, by], text, acked.size);
   }
-  return holds("Every acknowledged write survived, or was replaced by somebody who had seen it.", acked.size);
+  return holds(
+    "Every acknowledged write survived, or was overwritten by a client that had seen it.",
+    acked.size,
+  );
 }
 
 /**
@@ -218,7 +219,8 @@ function checkSplitBrain(acked: readonly Acknowledgement[]): Finding {
     }
   }
   const found = splitBrainOf(acked);
-  if (found === null) return holds("No primary acknowledged a write once its successor had begun to.", steps);
+  if (found === null)
+    return holds("No primary acknowledged a write after its successor started acknowledging writes.", steps);
   const { newer, older, ms } = found;
   const text = `${older.servedBy} acknowledged ${older.id} in epoch ${older.epoch}, ${ms} ms after ${newer.servedBy} had acknowledged ${newer.id} in epoch ${newer.epoch}.`;
   return violated("all", [newer.id, older.id], text, steps);

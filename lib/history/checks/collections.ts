@@ -14,7 +14,7 @@ function judge(
   isAnswer: (op: ForeignOp) => boolean,
   rule: Rule,
   text: string,
-  without = "No answered operation shows the state.",
+  without = "No completed operation observed the state.",
 ): Finding {
   if (!ops.some((op) => op.status === "ok" && isAnswer(op))) return noEvidence(without);
   for (const [key, own] of foreignByKey(ops)) {
@@ -33,7 +33,7 @@ export function checkSet(ops: readonly ForeignOp[]): Finding {
     ops,
     isRead,
     setRule,
-    "The last read has everything that was saved, and no read has anything else.",
+    "The last read contains every acknowledged element, and no read contains an unexpected one.",
   );
 }
 
@@ -56,7 +56,7 @@ function setRule(ops: readonly ForeignOp[]): Contradiction | null {
         failed === undefined
           ? "which nobody added"
           : `but ${told(failed)} ${source ? "came later" : "had failed"}`;
-      return contradiction([failed?.id ?? op.id, op.id], `read (${placeOf(op)}) has ${member}, ${why}.`);
+      return contradiction([failed?.id ?? op.id, op.id], `read (${placeOf(op)}) contains ${member}, ${why}.`);
     }
   }
   const last = reads.reduce<(typeof reads)[number] | undefined>(
@@ -76,7 +76,7 @@ function setRule(ops: readonly ForeignOp[]): Contradiction | null {
   if (lost !== undefined) {
     return contradiction(
       [lost.id, last.op.id],
-      `${told(lost)} was saved, and the last read (${placeOf(last.op)}) has it no more.`,
+      `${told(lost)} was acknowledged, but is missing from the last read (${placeOf(last.op)}).`,
     );
   }
   for (const { op, members } of reads.filter((read) => read.op.ret < last.op.call)) {
@@ -84,7 +84,7 @@ function setRule(ops: readonly ForeignOp[]): Contradiction | null {
     if (vanished === undefined) continue;
     return contradiction(
       [op.id, last.op.id],
-      `read (${placeOf(op)}) had ${vanished}, and the last read (${placeOf(last.op)}) has it no more.`,
+      `read (${placeOf(op)}) contained ${vanished}, which is missing from the last read (${placeOf(last.op)}).`,
     );
   }
   return null;
@@ -97,12 +97,7 @@ function membersOf(value: Json): ReadonlySet<string> {
 
 /** `counter`: every read is a sum that the additions could have had while it was made. */
 export function checkCounter(ops: readonly ForeignOp[]): Finding {
-  return judge(
-    ops,
-    isRead,
-    counterRule,
-    "Every read is a sum that the additions could have had at that time.",
-  );
+  return judge(ops, isRead, counterRule, "Every read returned a total that was possible at that time.");
 }
 
 /** So many open additions are tried in every combination; with more, the sum must only lie between the extremes. */
@@ -141,7 +136,7 @@ function outOfRange(value: number, saved: number, open: readonly number[]): stri
   if (value >= least && value <= most && (open.length > combinedMost || sumsOf(saved, open).has(value)))
     return null;
   if (least === most) return `was ${least}`;
-  return value < least || value > most ? `was from ${least} to ${most}` : "could not be that";
+  return value < least || value > most ? `was between ${least} and ${most}` : "cannot have had that value";
 }
 
 function sumsOf(saved: number, open: readonly number[]): ReadonlySet<number> {
@@ -152,7 +147,7 @@ function sumsOf(saved: number, open: readonly number[]): ReadonlySet<number> {
 
 /** `queue`: whatever came out had gone in before, and came out once. */
 export function checkQueue(ops: readonly ForeignOp[]): Finding {
-  return judge(ops, isTaken, queueRule, "Whatever came out had gone in, and came out once.");
+  return judge(ops, isTaken, queueRule, "Every dequeued item had been enqueued, and was dequeued only once.");
 }
 
 const isTaken = ({ f }: ForeignOp) => f === "dequeue" || f === "drain";
@@ -175,12 +170,12 @@ function queueRule(ops: readonly ForeignOp[]): Contradiction | null {
       const before = taken.get(member) ?? [];
       const sources = (put.get(member) ?? []).filter(({ call }) => call <= op.ret);
       if (sources.length === 0)
-        return contradiction([op.id], `${told(op)} took out ${member}, which nobody had put in.`);
+        return contradiction([op.id], `${told(op)} returned ${member}, which had not been enqueued.`);
       if (sources.length <= before.length) {
         const again = before.at(-1) as ForeignOp;
         return contradiction(
           [again.id, op.id],
-          `${told(op)} took out ${member}, which had come out already: ${told(again)}.`,
+          `${told(op)} returned ${member}, which had already been dequeued: ${told(again)}.`,
         );
       }
       taken.set(member, [...before, op]);
@@ -192,8 +187,8 @@ function queueRule(ops: readonly ForeignOp[]): Contradiction | null {
 /** `total-queue`: whatever went in came out. Only a queue that was found empty can have lost anything. */
 export function checkTotalQueue(ops: readonly ForeignOp[]): Finding {
   const isEmptied = (op: ForeignOp) => op.f === "drain" || (op.f === "dequeue" && op.out === null);
-  const untold = "The queue was never found empty, so that what did not come out may still be in it.";
-  return judge(ops, isEmptied, (own) => lostIn(own, isEmptied), "Whatever went in came out.", untold);
+  const untold = "The queue was never drained, so missing items may still be in it.";
+  return judge(ops, isEmptied, (own) => lostIn(own, isEmptied), "Every enqueued item was dequeued.", untold);
 }
 
 function lostIn(ops: readonly ForeignOp[], isEmptied: (op: ForeignOp) => boolean): Contradiction | null {
@@ -209,6 +204,6 @@ function lostIn(ops: readonly ForeignOp[], isEmptied: (op: ForeignOp) => boolean
   const [first] = lost;
   if (first === undefined || lost.length <= crashed.length || crashed.some(({ f }) => f === "drain"))
     return null;
-  const text = `${told(first)} went in and never came out, though the queue was empty (${placeOf(emptied)}).`;
+  const text = `${told(first)} was acknowledged but never dequeued, although the queue was drained (${placeOf(emptied)}).`;
   return contradiction([first.id, emptied.id], text);
 }

@@ -117,7 +117,7 @@ function createGraph() {
     }
     const demanded = steps.map(([a, b]) => `${versionName(a)} before ${versionName(b)}`).join(", ");
     const some = [...new Set(ops)].slice(0, 8);
-    return contradiction(some, `Together what was seen demands ${demanded}: a contradiction.`);
+    return contradiction(some, `Together, the observations require ${demanded}: a contradiction.`);
   }
 
   return {

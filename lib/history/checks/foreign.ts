@@ -32,7 +32,7 @@ export type ForeignHistory = {
 export function checkForeign(history: ForeignHistory, budget: number): Finding {
   const evidence = history.ops.filter((op) => isEvidence(history, op));
   if (!evidence.some(({ f, status }) => status !== "info" && telling.has(f)))
-    return noEvidence("No answered operation shows the state.");
+    return noEvidence("No completed operation observed the state.");
   if (history.model === "register-unique") return byZones(history, evidence);
   const keys = foreignByKey(evidence);
   for (const [key, ops] of keys) {
@@ -54,7 +54,7 @@ export function checkForeign(history: ForeignHistory, budget: number): Finding {
     }
   }
   return open === null
-    ? holds("One order explains every answer and keeps to real time.", steps)
+    ? holds("One order explains every response and respects real time.", steps)
     : { ...open, steps };
 }
 
@@ -80,7 +80,7 @@ function thinAir(history: ForeignHistory, ops: readonly ForeignOp[]): Contradict
     ? contradiction([finder.id], `${told(finder)}: nobody wrote that value.`)
     : contradiction(
         [refused.id, finder.id],
-        `${told(finder)}: that value is of ${told(refused)}, which failed.`,
+        `${told(finder)}: that value comes from ${told(refused)}, which failed.`,
       );
 }
 
@@ -203,7 +203,7 @@ function byZones({ initial }: ForeignHistory, ops: readonly ForeignOp[]): Findin
     const found = zoneContradiction(on);
     if (found !== null) return violated(`key ${key}`, found.ops, found.text, ops.length);
   }
-  return holds("One order explains every answer and keeps to real time.", ops.length);
+  return holds("One order explains every response and respects real time.", ops.length);
 }
 
 function isSame(a: Json, b: Json): boolean {

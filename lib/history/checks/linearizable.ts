@@ -37,7 +37,7 @@ function searched(keys: ReadonlyMap<string, readonly CheckOp[]>, size: number, b
     }
   }
   return open === null
-    ? holds("One order of the operations explains every answer and keeps to real time.", steps)
+    ? holds("One order of the operations explains every response and respects real time.", steps)
     : { ...open, steps };
 }
 

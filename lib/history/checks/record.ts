@@ -145,7 +145,7 @@ export function abortedRead({ ops, failed }: History): (Contradiction & { readon
   return {
     ops: [read.version, read.id],
     key: read.key,
-    text: `${named(read)} returned ${read.version}, a write that had been refused.`,
+    text: `${named(read)} returned ${read.version}, a write that had been rejected.`,
   };
 }
 
@@ -157,6 +157,6 @@ export function siblingsRead({ ops }: History): (Contradiction & { readonly key:
   return {
     ops: [read.id],
     key: read.key,
-    text: `${named(read)} returned ${count} values side by side, which no order of the writes leaves.`,
+    text: `${named(read)} returned ${count} siblings, which no sequential order of the writes can produce.`,
   };
 }

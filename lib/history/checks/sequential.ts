@@ -23,7 +23,7 @@ export function checkSequential(
   if (linearizable.verdict === "no-evidence") return linearizable;
   const beside = siblingsRead(history);
   if (beside !== null) return violated(`key ${beside.key}`, beside.ops, beside.text, 0);
-  const explained = "One order of all operations keeps to the order of every session.";
+  const explained = "One order of all operations respects the order within every session.";
   if (linearizable.verdict === "holds" && !touches(history.ops)) return holds(explained, linearizable.steps);
   const convergent = checkCausalConvergence(history);
   const steps = linearizable.steps + convergent.steps;
@@ -47,7 +47,7 @@ export function checkSequential(
         total,
       );
     case "violated": {
-      const text = `No interleaving of the sessions explains the answers of ${end.stuck.join(", ")} together.`;
+      const text = `No interleaving of the sessions explains the results of ${end.stuck.join(", ")} together.`;
       return violated("all", end.stuck, text, total);
     }
   }

@@ -42,11 +42,11 @@ const rules: Readonly<Record<Guarantee, Rule>> = {
   },
   "monotonic-writes": {
     ...{ own: "write", binds: "write", inherits: true, isOrder: true },
-    promise: "Nobody saw a session's later write without its earlier ones.",
+    promise: "No client saw a session's later write without its earlier ones.",
   },
   "writes-follow-reads": {
     ...{ own: "read", binds: "write", inherits: true, isOrder: false },
-    promise: "Nobody saw a write without what its author had read before it.",
+    promise: "Every write was ordered after the writes that its session had read.",
   },
 };
 
@@ -86,12 +86,12 @@ export function checkGuarantee(guarantee: Guarantee, history: History, order: Ve
     if (constraints.open() > openDemands) {
       return unknown(
         "all",
-        "The cluster did not tell the order of the versions, and too many are open.",
+        "The cluster did not report a version order, and there are too many possible orders to check.",
         constraints.made(),
       );
     }
   }
-  if (constraints.made() === 0) return noEvidence("No session did anything that could have shown it.");
+  if (constraints.made() === 0) return noEvidence("No session's operations test this guarantee.");
   const together = constraints.conclude();
   return together === null
     ? holds(rule.promise, constraints.made())
@@ -202,10 +202,10 @@ function contradicting(op: CheckOp, { version, from }: Floor): Contradiction {
 }
 
 function sentence(op: CheckOp, version: string, from: CheckOp): string {
-  const did = op.isRead ? `returned ${versionName(op.version)}` : "was put before it";
+  const did = op.isRead ? `returned ${versionName(op.version)}` : "was ordered first";
   const had = from.isRead ? `read ${versionName(version)} in ${from.id}` : `written ${version}`;
   return from.session === op.session
-    ? `${named(op)} ${did}, although session ${op.session} had ${had} before.`
+    ? `${named(op)} ${did}, although session ${op.session} had already ${had}.`
     : `${named(op)} ${did}, although session ${op.session} had seen what ${from.session} did after it had ${had}.`;
 }
 

@@ -72,8 +72,8 @@ export function searchOrder<Op extends TimedOp, State>(
 /** What `stuck` says in a sentence, which calls the operations by these names. */
 export function stuckText(stuck: readonly string[]): string {
   const before = stuck.slice(0, -1).join(", ");
-  const beside = before === "" ? "" : ` beside ${before}`;
-  return `No order in real time has a place for ${stuck.at(-1)}${beside}.`;
+  const beside = before === "" ? "" : ` together with ${before}`;
+  return `No order that respects real time can explain ${stuck.at(-1)}${beside}.`;
 }
 
 function run(search: Search, budget: number): Pick<SearchEnd, "verdict" | "steps"> {

@@ -39,10 +39,10 @@ type Meetings = {
 
 /** Refusals that another writer is the reason of, as the end of a sentence. */
 const lateWords: Partial<Record<ErrorCode, string>> = {
-  CERTIFICATION_FAILED: "another site was first",
-  REVISION_CONFLICT: "it had not read the newest revision",
-  RIGHTS_EXHAUSTED: "its site may not take so much by itself",
-  TOO_MANY_SIBLINGS: "too many values wait to be settled",
+  CERTIFICATION_FAILED: "a conflicting write committed first",
+  REVISION_CONFLICT: "it was based on an outdated revision",
+  RIGHTS_EXHAUSTED: "it exceeded its site's share of the counter",
+  TOO_MANY_SIBLINGS: "the key has too many unresolved siblings",
 };
 
 const toldKept = 5_000;
@@ -151,7 +151,7 @@ function becameWords(meeting: Meeting, cityOf: (site: string) => string): string
   switch (meeting.outcome) {
     case "overwritten": {
       const [shown, other] = pairWords(meeting, cityOf);
-      return `${shown} overwrote ${other} unseen`;
+      return `${shown} silently overwrote ${other}`;
     }
     case "merged": {
       const [shown, other] = pairWords(meeting, cityOf);
@@ -159,16 +159,16 @@ function becameWords(meeting: Meeting, cityOf: (site: string) => string): string
     }
     case "hidden": {
       const [shown, other] = pairWords(meeting, cityOf);
-      return `${shown} is shown, ${other} is kept out of sight`;
+      return `${shown} is shown, ${other} is kept as a hidden conflict`;
     }
     case "beside":
-      return `${meeting.count} values from ${listed(meeting.sites, cityOf)} wait to be settled`;
+      return `${meeting.count} siblings from ${listed(meeting.sites, cityOf)} are unresolved`;
     case "ruled":
-      return `the application's rules decide on ${meeting.count} writes from ${listed(meeting.sites, cityOf)}`;
+      return `the application's rules merge ${meeting.count} writes from ${listed(meeting.sites, cityOf)}`;
     case "settled":
-      return `settled at ${cityOf(meeting.site)}, one value instead of ${meeting.count}`;
+      return `${cityOf(meeting.site)} resolved ${meeting.count} siblings into one value`;
     case "refused":
-      return `${cityOf(meeting.site)}'s ${meeting.f} is refused, ${meeting.why}`;
+      return `${cityOf(meeting.site)}'s ${meeting.f} was rejected because ${meeting.why}`;
     default:
       return unreachable(meeting);
   }
@@ -210,20 +210,20 @@ export function plainMeeting(meeting: Meeting, cityOf: (site: string) => string)
       if (meeting.other.atMs - meeting.shown.atMs > muchOlderMs)
         return `${shown}'s older ${thing} replaced ${other}'s newer one.`;
       if (isByClock(meeting)) return `${shown}'s ${thing} replaced ${other}'s: their clocks disagree.`;
-      return `${shown}'s ${thing} replaced ${other}'s: neither knew of the other.`;
+      return `${shown}'s ${thing} replaced ${other}'s: they were concurrent.`;
     }
     case "merged":
       return `${cityOf(meeting.shown.site)}'s ${thing} and ${cityOf(meeting.other.site)}'s both count.`;
     case "hidden":
       return `${cityOf(meeting.shown.site)}'s ${thing} is shown, ${cityOf(meeting.other.site)}'s is hidden.`;
     case "beside":
-      return `${meeting.count} versions from ${listed(meeting.sites, cityOf)} are kept: somebody must choose.`;
+      return `${meeting.count} versions from ${listed(meeting.sites, cityOf)} are kept as siblings.`;
     case "ruled":
       return `The application chooses between ${meeting.count} ${thing}s from ${listed(meeting.sites, cityOf)}.`;
     case "settled":
-      return `${cityOf(meeting.site)} made one version of ${meeting.count}.`;
+      return `${cityOf(meeting.site)} resolved ${meeting.count} siblings into one value.`;
     case "refused":
-      return `${cityOf(meeting.site)}'s ${thing} was refused: ${meeting.why}.`;
+      return `${cityOf(meeting.site)}'s ${thing} was rejected: ${meeting.why}.`;
     default:
       return unreachable(meeting);
   }

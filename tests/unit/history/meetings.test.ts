@@ -28,7 +28,7 @@ const withExtra = ({ arg }: { arg?: number }, ...lines: readonly Line[]): readon
 
 test("a write overwritten unseen is told once, though every site sees it happen", () => {
   const lines = [many("lww"), atA("s:1", { a: 1 }), atB("t:1", { b: 1 }), ...bothMeet()];
-  expect(told(...lines)).toEqual(["\"x\": B's put overwrote A's unseen."]);
+  expect(told(...lines)).toEqual(["\"x\": B's put silently overwrote A's."]);
 });
 
 test("nothing is told of a loser that lives on in a later write of its own site", () => {
@@ -51,15 +51,13 @@ test("each rule has its own words for what it makes of two writes", () => {
       ...bothMeet(f, extra),
     );
   expect(meet("crdt", "increment")).toEqual(["\"x\": B's increment and A's both count."]);
-  expect(meet("crdt")).toEqual(["\"x\": B's put overwrote A's unseen."]);
+  expect(meet("crdt")).toEqual(["\"x\": B's put silently overwrote A's."]);
   const beside = { beside: ["s:1", "t:1"] };
   expect(meet("revision-tree", "put", beside)).toEqual([
-    "\"x\": B's put is shown, A's is kept out of sight.",
+    "\"x\": B's put is shown, A's is kept as a hidden conflict.",
   ]);
-  expect(meet("siblings", "put", beside)).toEqual(['"x": 2 values from A and B wait to be settled.']);
-  expect(meet("app", "put", beside)).toEqual([
-    '"x": the application\'s rules decide on 2 writes from A and B.',
-  ]);
+  expect(meet("siblings", "put", beside)).toEqual(['"x": 2 siblings from A and B are unresolved.']);
+  expect(meet("app", "put", beside)).toEqual(['"x": the application\'s rules merge 2 writes from A and B.']);
   expect(meet("lww", "delete")).toEqual([]);
 });
 
@@ -70,10 +68,12 @@ test("a write that another one kept out is told, whoever heard of it; one that f
     [2, "edge", refused],
     [3, "a", notDone("fail", "s:2", "WRONG_TYPE")],
   ] as const;
-  expect(told(many("certify"), ...lines)).toEqual(['"x": A\'s put is refused, another site was first.']);
+  expect(told(many("certify"), ...lines)).toEqual([
+    '"x": A\'s put was rejected because a conflicting write committed first.',
+  ]);
 });
 
 test("a settlement is told by where it was made", () => {
   const settled = { ...arrival("append", "s:2", { a: 2, b: 1 }, "t:1"), settled: ["s:1", "t:1"] };
-  expect(told(many("siblings"), [5, "a", settled])).toEqual(['"x": settled at A, one value instead of 2.']);
+  expect(told(many("siblings"), [5, "a", settled])).toEqual(['"x": A resolved 2 siblings into one value.']);
 });

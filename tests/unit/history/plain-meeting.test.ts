@@ -13,7 +13,7 @@ const several = { atMs: 1, key: "cart", sites: ["a", "b"], count: 2 };
 
 test("the wall tells of votes that met as the last row would, without keys and operations", () => {
   expect(told({ ...pair, outcome: "overwritten" })).toBe(
-    "Honolulu's vote replaced Frankfurt's: neither knew of the other.",
+    "Honolulu's vote replaced Frankfurt's: they were concurrent.",
   );
   expect(told({ ...pair, outcome: "merged" })).toBe("Honolulu's vote and Frankfurt's both count.");
   expect(told({ ...pair, outcome: "hidden" })).toBe("Honolulu's vote is shown, Frankfurt's is hidden.");
@@ -33,7 +33,7 @@ test("where a wrong clock decided between two votes of one moment, that is the r
   );
   // The later of two wins under any clock.
   expect(told({ ...vote, shown: made("b", 1400) })).toBe(
-    "Honolulu's vote replaced Frankfurt's: neither knew of the other.",
+    "Honolulu's vote replaced Frankfurt's: they were concurrent.",
   );
 });
 
@@ -42,16 +42,21 @@ test("what is no vote is a write, and who decides between several is said", () =
     "Honolulu's write and Frankfurt's both count.",
   );
   expect(told({ ...several, outcome: "beside" })).toBe(
-    "2 versions from Frankfurt and Honolulu are kept: somebody must choose.",
+    "2 versions from Frankfurt and Honolulu are kept as siblings.",
   );
   expect(told({ ...several, outcome: "ruled" })).toBe(
     "The application chooses between 2 writes from Frankfurt and Honolulu.",
   );
   expect(told({ atMs: 1, key: "cart", outcome: "settled", site: "b", count: 3 })).toBe(
-    "Honolulu made one version of 3.",
+    "Honolulu resolved 3 siblings into one value.",
   );
-  const refused = { outcome: "refused", site: "a", f: "put", why: "another site was first" } as const;
+  const refused = {
+    outcome: "refused",
+    site: "a",
+    f: "put",
+    why: "a conflicting write committed first",
+  } as const;
   expect(told({ atMs: 1, key: "cart", ...refused })).toBe(
-    "Frankfurt's write was refused: another site was first.",
+    "Frankfurt's write was rejected: a conflicting write committed first.",
   );
 });

@@ -28,7 +28,7 @@ export function orderByLists(
       );
       return {
         ops: [opAt(strange.by), opAt(longest.by)],
-        text: `${two.join(", ")}: no list grows into both.`,
+        text: `${two.join(", ")}: neither is a prefix of the other.`,
       };
     }
     const places = new Map(longest.versions.map((each, i) => [each, i]));
@@ -77,17 +77,13 @@ function link(all: readonly Transaction[], growth: Growth, writerOf: WriterOf, o
     else for (const { by, version } of unseen) order.put(from, by, why(version, by));
   };
   for (const [i, writer] of writers.entries())
-    follow(
-      writer,
-      i + 1,
-      (version, by) => `in ${key}, ${version} of ${place(by)} stands after its ${list[i]}`,
-    );
+    follow(writer, i + 1, (version, by) => `in ${key}, ${version} from ${place(by)} follows its ${list[i]}`);
   for (const reader of growth.readers) {
     const versions = all[reader]?.met.get(key);
     if (versions === undefined) continue;
     const last = versions.length - 1;
     if (last >= 0)
       order.put(writers[last] as number, reader, `${place(reader)} read its ${list[last]} in ${key}`);
-    follow(reader, versions.length, (version, by) => `it read ${key} without ${version} of ${place(by)}`);
+    follow(reader, versions.length, (version, by) => `it read ${key} without ${version} from ${place(by)}`);
   }
 }

@@ -44,7 +44,11 @@ function findSerialOrder(ops: readonly ForeignOp[], budget: number): Finding {
   if (!given.some(({ op, steps }) => op.status === "ok" && steps.some(({ f }) => f === "r")))
     return noEvidence("No transaction read anything.");
   if (isLists && has("w"))
-    return unknown("all", "Lists and registers are mixed: neither's order can be told.", 0);
+    return unknown(
+      "all",
+      "The history mixes lists and registers, so the version order cannot be inferred.",
+      0,
+    );
   for (const transaction of given) {
     const absurd = goThrough(transaction);
     if (absurd !== null) return absurdity(absurd, given.length);
@@ -71,7 +75,7 @@ function extendOrder(order: Order, { all, writerOf }: Sources, isLists: boolean,
   const end = isLists ? null : orderByValues(all, writerOf, order, budget);
   const steps = all.length + order.size();
   if (end === "open")
-    return unknown("all", "Neither an order that explains every read was found nor a cycle.", steps);
+    return unknown("all", "The search found neither a valid order nor a dependency cycle.", steps);
   const cycle = end === "explained" ? [] : order.cycle();
   if (cycle.length === 0) return holds(explained, steps);
   const opAt = (at: number) => (all[at] as Transaction).op;
@@ -79,7 +83,7 @@ function extendOrder(order: Order, { all, writerOf }: Sources, isLists: boolean,
   const told = cycle.map(
     ({ from, to, why }) => `${placeOf(opAt(from))} before ${placeOf(opAt(to))} (${why})`,
   );
-  const text = `The reads demand ${told.join(", ")}: a circle, which no order has.`;
+  const text = `The reads require ${told.join(", ")}: a dependency cycle.`;
   return {
     ...violated(
       "all",
@@ -110,11 +114,11 @@ function writersOf(given: readonly Transaction[]): ReadonlyMap<string, Transacti
       if (f === "r") continue;
       const [version] = versions;
       if (version === undefined)
-        return `Nothing was written to ${key}: reads do not tell that from its start.`;
+        return `A nil value was written to ${key}, which reads cannot distinguish from its initial state.`;
       const other = writers.get(nameOf(key, version));
       const isSettled = other === undefined || other === transaction || other.op.status === "fail";
       if (!isSettled && transaction.op.status !== "fail")
-        return `${version} was written to ${key} more than once: reads do not say whose they saw.`;
+        return `${version} was written to ${key} more than once, so reads cannot be matched to writes.`;
       if (isSettled) writers.set(nameOf(key, version), transaction);
     }
   }
@@ -136,13 +140,13 @@ function sourcesOf(
         if (writer.op.status === "fail")
           return {
             ops: [writer.op, reader.op],
-            text: `${read}, of ${placeOf(writer.op)}, which had failed.`,
+            text: `${read}, written by ${placeOf(writer.op)}, which had failed.`,
           };
         const left = writer.wrote.get(key) ?? [];
         if (writer !== reader && !left.includes(version))
           return {
             ops: [writer.op, reader.op],
-            text: `${read}, which ${placeOf(writer.op)} had not left there: it wrote ${left.join(" ")} after it.`,
+            text: `${read}, an intermediate value: ${placeOf(writer.op)} went on to write ${left.join(" ")}.`,
           };
         isSeen.add(writer);
       }

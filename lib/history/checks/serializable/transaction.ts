@@ -71,7 +71,7 @@ export function goThrough({ op, steps, met, wrote }: Transaction): Absurdity | n
     const found = isList ? versions.slice(0, versions.length - own.length) : versions;
     const expected = isList ? [...(before ?? found), ...own] : own.length > 0 ? own : (before ?? versions);
     if (expected.join("\n") !== versions.join("\n")) {
-      const text = `${placeOf(op)} read ${key} as ${shown(versions)}, where its own steps had left ${shown(expected)}.`;
+      const text = `${placeOf(op)} read ${key} as ${shown(versions)}, although its own earlier operations imply ${shown(expected)}.`;
       return { ops: [op], text };
     }
     if (before === undefined && (isList || own.length === 0)) met.set(key, found);
@@ -79,7 +79,10 @@ export function goThrough({ op, steps, met, wrote }: Transaction): Absurdity | n
   for (const { f, key, versions } of steps) {
     const early = f === "r" ? undefined : versions.find((version) => met.get(key)?.includes(version));
     if (early !== undefined)
-      return { ops: [op], text: `${placeOf(op)} read ${key} with ${early} before it wrote that.` };
+      return {
+        ops: [op],
+        text: `${placeOf(op)} read ${key} with ${early} before writing that value itself.`,
+      };
   }
   return null;
 }

@@ -44,8 +44,8 @@ test("a violation that the cluster never promised to avoid is still a violation,
   const promised = checked("linearizable", [], stale, { mode: "single" });
   const local = checked("linearizable", [], stale, { preset: "postgres-async", readFrom: "local" });
   expect([promised.verdict, local.verdict]).toEqual(["violated", "violated"]);
-  expect(promised.text).not.toContain("does not promise");
-  expect(local.text).toContain("does not promise");
+  expect(promised.text).not.toContain("does not guarantee");
+  expect(local.text).toContain("does not guarantee");
   expect(local.witness).toEqual({ ops: ["a:1", "b:1"] });
 });
 
@@ -54,7 +54,7 @@ test("a read of a write that was refused is a violation by itself", () => {
   for (const check of ["linearizable", "causal", "sequential"] as const) {
     const { verdict, text } = checked(check, [], [refused, { ...read("b:1", "a:1", 20), value: "a:1" }]);
     expect(verdict).toBe("violated");
-    expect(text).toContain("a write that had been refused");
+    expect(text).toContain("a write that had been rejected");
   }
 });
 
