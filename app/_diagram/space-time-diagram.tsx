@@ -8,7 +8,7 @@ import { useSize } from "../_kit/use-size";
 import type { NameOf } from "../_site/names";
 import { SiteMark } from "../_site/site-mark";
 import { type DiagramLayout, layoutOf, pathOf } from "./layout";
-import { nounOf } from "./stops";
+import { nounOf, type PrimaryNoun } from "./stops";
 
 const tints = ["fill-ice", "fill-sand", "fill-heath"] as const;
 /** Words keep clear of the lines that they stand on. */
@@ -22,6 +22,7 @@ export function SpaceTimeDiagram({
   piece,
   sites,
   isLedByAll,
+  primary,
   nameOf,
   onChoose,
   onMove,
@@ -31,6 +32,7 @@ export function SpaceTimeDiagram({
   readonly sites: readonly string[];
   /** Where every site takes writes, none stands out. */
   readonly isLedByAll: boolean;
+  readonly primary: PrimaryNoun;
   readonly nameOf: NameOf;
   /** A moment on a line was pointed at. */
   readonly onChoose: (node: string, atMs: number) => void;
@@ -79,7 +81,7 @@ export function SpaceTimeDiagram({
                 isAlone={piece.lives.length === 1}
               />
             ))}
-            <Leaders piece={piece} layout={layout} nameOf={nameOf} />
+            <Leaders piece={piece} layout={layout} primary={primary} />
             {piece.chosen !== null && <Chosen {...piece.chosen} layout={layout} />}
           </g>
           {layout.rows.map(({ node, y }) => (
@@ -247,7 +249,7 @@ function Strokes({ piece, layout }: Drawn) {
 }
 
 /** Who came to lead while one looks: the hexagon, and the words. */
-function Leaders({ piece, layout, nameOf }: Drawn & { readonly nameOf: NameOf }) {
+function Leaders({ piece, layout, primary }: Drawn & { readonly primary: PrimaryNoun }) {
   const reigns = piece.stretches.filter(({ role }) => role === "primary");
   return reigns.map(({ node, fromMs, epoch }) => {
     const isNew = fromMs > piece.fromMs;
@@ -264,7 +266,7 @@ function Leaders({ piece, layout, nameOf }: Drawn & { readonly nameOf: NameOf })
             textAnchor={x > layout.right - 150 ? "end" : "start"}
             className={`${halo} text-words font-strong`}
           >
-            {nameOf(node)} leads
+            now {primary}
           </text>
         )}
       </g>
@@ -363,7 +365,7 @@ function Ending({
           textAnchor="middle"
           className={`${halo} text-words font-city`}
         >
-          only {nameOf(saved.node)} knows
+          only {nameOf(saved.node)} has it
         </text>
       )}
       <g transform={`translate(${end} ${at.y})`}>

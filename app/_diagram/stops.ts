@@ -2,6 +2,7 @@ import type { TimePoint } from "@/lib/history/space-time/lives";
 import { type Loss, lossAt, type Stops } from "@/lib/history/space-time/losses";
 import type { PieceAsked, SpaceTimePiece } from "@/lib/history/space-time/space-time";
 import { unreachable } from "@/lib/kernel/assert";
+import type { Cluster } from "@/lib/protocol/cluster";
 import { seconds } from "../_kit/format";
 import type { NameOf } from "../_site/names";
 
@@ -22,20 +23,29 @@ export type Proof = {
 
 /** What one can go through, one after the other. */
 export const sorts = {
-  losses: { one: "loss", many: "Losses" },
-  oldReads: { one: "old read", many: "Old reads" },
-  newLeaders: { one: "new leader", many: "New leaders" },
-  proofs: { one: "broken promise", many: "Broken promises" },
+  losses: { one: "loss", many: "Data loss" },
+  oldReads: { one: "stale read", many: "Stale reads" },
+  newLeaders: { one: "failover", many: "Failovers" },
+  proofs: { one: "violation", many: "Violations" },
 } as const;
 export type Sort = keyof typeof sorts;
 export type StopsBySort = Readonly<Record<Sort, readonly Stop[]>>;
+
+export type PrimaryNoun = "primary" | "leader";
+export const primaryNoun = ({ mode }: Pick<Cluster, "mode">): PrimaryNoun =>
+  mode === "consensus" ? "leader" : "primary";
 
 /** What a diagram shows before and after what it is about. */
 const aroundMs = 700;
 /** An election begins with the silence of whoever led before. */
 const electionMs = 3000;
 
-export function stopsBySort(stops: Stops, proofs: readonly Proof[], nameOf: NameOf): StopsBySort {
+export function stopsBySort(
+  stops: Stops,
+  proofs: readonly Proof[],
+  nameOf: NameOf,
+  primary: PrimaryNoun,
+): StopsBySort {
   const { losses, oldReads, newLeaders } = stops;
   return {
     losses: losses.map((loss) => ({
@@ -53,8 +63,8 @@ export function stopsBySort(stops: Stops, proofs: readonly Proof[], nameOf: Name
         const wrote = piece?.lives.find((life) => life.op === missed);
         const who = (session = op) => nameOf(session.replace(/[.:].*$/, ""));
         const savedMs = wrote?.answered?.atMs ?? null;
-        const before = savedMs === null ? "before" : `${seconds(calledMs - savedMs)} before`;
-        return [`${who()} read an old value.`, `${who(missed)}’s write had been saved ${before}.`];
+        const before = savedMs === null ? "earlier" : `${seconds(calledMs - savedMs)} earlier`;
+        return [`${who()} read a stale value.`, `${who(missed)}’s write was acknowledged ${before}.`];
       },
     })),
     newLeaders: newLeaders.map(({ site, before, atMs }) => ({
@@ -63,7 +73,7 @@ export function stopsBySort(stops: Stops, proofs: readonly Proof[], nameOf: Name
         ...{ fromMs: Math.max(0, atMs - electionMs), toMs: atMs + aroundMs },
         ...{ ops: [], areLost: false, chosen: { node: site, atMs } },
       },
-      say: () => [`${nameOf(site)} leads now.`, `Before, ${nameOf(before)} did.`],
+      say: () => [`${nameOf(site)} is the new ${primary}.`, `It took over from ${nameOf(before)}.`],
     })),
     proofs: proofs.map(({ title, ops, fromMs, toMs }) => ({
       atMs: toMs,
@@ -100,34 +110,35 @@ type Moment = {
 };
 
 /** The same as the diagram, for whoever hears it: who led, when the network was cut, what became of the operations. */
-export function momentsOf(piece: SpaceTimePiece, nameOf: NameOf): readonly Moment[] {
+export function momentsOf(piece: SpaceTimePiece, nameOf: NameOf, primary: PrimaryNoun): readonly Moment[] {
   const { fromMs, toMs, stretches, parted, lives, strokes } = piece;
   const roles = stretches.flatMap(({ node, role, epoch, fromMs: atMs }) => {
-    if (role === "primary") return [{ node, atMs, text: `${nameOf(node)} leads, epoch ${epoch}` }];
+    if (role === "primary")
+      return [{ node, atMs, text: `${nameOf(node)} becomes ${primary}, epoch ${epoch}` }];
     return role === "dead" ? [{ node, atMs, text: `${nameOf(node)} crashes` }] : [];
   });
   const cuts = parted.flatMap((cut) => [
     {
       node: null,
       atMs: cut.fromMs,
-      text: `The network is cut: ${cut.sides.map(({ name }) => name).join(" and ")}`,
+      text: `Network partition: ${cut.sides.map(({ name }) => name).join(" and ")}`,
     },
-    { node: null, atMs: cut.toMs, text: "This cut ends" },
+    { node: null, atMs: cut.toMs, text: "The partition ends" },
   ]);
   const own = lives.flatMap(({ f, by, asked, saved, answered, gone }) => {
-    const its = `the ${nounOf(f)} of ${nameOf(by)}`;
+    const its = `${nameOf(by)}’s ${f === "get" ? "read" : nounOf(f)}`;
     return [
       ...(asked === null ? [] : [{ ...spot(asked), text: `A client sends ${its}` }]),
       ...(saved === null ? [] : [{ ...spot(saved), text: `${nameOf(saved.node)} saves ${its}` }]),
-      ...(answered === null ? [] : [{ ...spot(answered), text: "The client has its answer" }]),
+      ...(answered === null ? [] : [{ ...spot(answered), text: "The client receives the response" }]),
       ...(gone === null
         ? []
-        : [{ ...spot(gone), text: `${nameOf(gone.node)} goes on without ${its}: lost` }]),
+        : [{ ...spot(gone), text: `${nameOf(gone.node)} continues without ${its}, so it is lost` }]),
     ];
   });
   const dropped = strokes.flatMap(({ weight, isDropped, sentMs, from, to }) =>
     weight === "own" && isDropped
-      ? [{ node: from, atMs: sentMs, text: `${nameOf(from)}’s copy to ${nameOf(to)} never arrives` }]
+      ? [{ node: from, atMs: sentMs, text: `${nameOf(from)}’s message to ${nameOf(to)} never arrives` }]
       : [],
   );
   return [...roles, ...cuts, ...own, ...dropped]
@@ -151,27 +162,33 @@ export function lossWords(
     `Only ${nameOf(savedBy)}${copies ? ` and ${copies} more` : ""} had ${its}.`;
   switch (why.kind) {
     case "not-copied": {
-      const then = why.by === null ? "Then the others went on" : `Then ${nameOf(why.by)} led`;
-      return [isCut ? `${its} never crossed the cut.` : only(why.copies), `${then}, without it.`];
+      const then = why.by === null ? "Then the other sites continued" : `Then ${nameOf(why.by)} took over`;
+      return [isCut ? `${its} never crossed the partition.` : only(why.copies), `${then} without it.`];
     }
     case "other-side":
-      return [`${its} was saved on one side.`, `${nameOf(why.by)} wrote on the other, and that was kept.`];
+      return [
+        `${its} was saved on one side of the partition.`,
+        `${nameOf(why.by)}’s write on the other side replaced it.`,
+      ];
     case "overwritten": {
       const unseen = `${nameOf(why.by)} had not seen ${its}.`;
-      if (why.theirsMs >= why.mineMs) return [unseen, "It wrote later, and the later one won."];
+      if (why.theirsMs >= why.mineMs) return [unseen, "Its own write came later and overwrote it."];
       if (why.aheadMs > 100) return [unseen, "Its clock was ahead, so its older write won."];
       return f === "delete"
-        ? ["The deletion had been forgotten.", "Whoever had never heard of it brought the old value back."]
-        : [unseen, "They wrote at the same time, and one was kept."];
+        ? [
+            "The tombstone had been discarded.",
+            "A replica that missed the delete brought the old value back.",
+          ]
+        : [unseen, "The writes were concurrent, and only one was kept."];
     }
     case "rule":
-      return [`Two cities wrote without seeing each other.`, `The rule did not keep ${its}.`];
+      return ["Two cities wrote concurrently.", `The merge rule discarded ${its}.`];
     case "stranded":
       return [only(undefined), "The act ended before that site reconnected."];
     case "disk-lost":
       return [
         only(why.copies),
-        why.copies ? "Then its disk was lost, and no copy lasted." : "Then its disk was lost.",
+        why.copies ? "Then its disk was lost, and no other copy survived." : "Then its disk was lost.",
       ];
     default:
       return unreachable(why);

@@ -27,7 +27,7 @@ export async function openReplay(file: Blob): Promise<Result<OpenFile, string>> 
     return answers.ask((id) => worker.postMessage({ id, question } satisfies ToReplay));
   }
   const opened = await ask<Result<ShownFile, string>>({ of: "file", file }).catch(() =>
-    err("This file is too much for this tab."),
+    err("The browser could not process this file. It may be too large."),
   );
   if (!opened.ok) {
     worker.terminate();

@@ -118,7 +118,7 @@ export function Recording({
         </h1>
         {others}
         <p className="min-w-36 flex-1 text-muted tabular-nums">
-          {writesOk} saved, {lostWrites} lost
+          Writes: {writesOk} acknowledged, {lostWrites} lost
         </p>
         <CutNote line={cutLine} />
         <div className="ml-auto flex flex-wrap gap-2.5">

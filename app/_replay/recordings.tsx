@@ -45,7 +45,8 @@ export function Recordings({
     let file: OpenFile | null = null;
     setOpened(null);
     async function open(): Promise<void> {
-      const read = (await tapes[chosen]?.read()) ?? ({ ok: false, error: "It is not there." } as const);
+      const read =
+        (await tapes[chosen]?.read()) ?? ({ ok: false, error: "The recording was not found." } as const);
       const found = read.ok ? await openReplay(read.value) : read;
       file = found.ok ? found.value : null;
       if (isWanted) setOpened(found);
@@ -66,17 +67,17 @@ export function Recordings({
   if (opened === null) {
     return (
       <MessagePage title={title}>
-        <p role="status">Reading what was recorded…</p>
+        <p role="status">Loading the recording…</p>
       </MessagePage>
     );
   }
   if (!opened.ok) {
     return (
       <MessagePage
-        title="This cannot be seen again"
+        title="This recording cannot be opened"
         actions={
           <Button tone="main" onClick={onClose}>
-            {back ?? "Another file"}
+            {back ?? "Open another file"}
           </Button>
         }
       >
@@ -117,7 +118,7 @@ export function Recordings({
             </select>
           )}
           {(back !== undefined || tapes.length === 1) && (
-            <Button onClick={onClose}>{back ?? "Another file"}</Button>
+            <Button onClick={onClose}>{back ?? "Open another file"}</Button>
           )}
         </>
       }

@@ -28,14 +28,14 @@ export function NamedRehearsal({
   }
   return (
     <MessagePage
-      title="There is no such lesson"
+      title="Lesson not found"
       actions={
         <a href={pageAt("solo")} className={buttonClass("main", "normal")}>
-          Start a run of your own
+          Open the sandbox
         </a>
       }
     >
-      <p>Its name may have been mistyped: {id.slice(0, 60)}</p>
+      <p>There is no lesson called “{id.slice(0, 60)}”. Check the link for typos.</p>
     </MessagePage>
   );
 }
@@ -73,7 +73,8 @@ function play(asked: ActAsked): Promise<Result<Blob, string>> {
   const worker = new Worker(new URL("./lesson-worker.ts", import.meta.url), { type: "module" });
   return new Promise<Result<Blob, string>>((resolve) => {
     worker.onmessage = ({ data }: MessageEvent<Result<Blob, string>>) => resolve(data);
-    worker.onerror = () => resolve({ ok: false, error: "This act could not be played here." });
+    worker.onerror = () =>
+      resolve({ ok: false, error: "This act could not be simulated. Reload the page to try again." });
     worker.postMessage(asked);
   }).finally(() => worker.terminate());
 }

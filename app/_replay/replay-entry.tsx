@@ -31,7 +31,7 @@ export function ReplayEntry() {
   return (
     <div {...drop}>
       <MessagePage
-        title="See a run again"
+        title="Replay a run"
         actions={
           <>
             <label className="inline-flex min-h-13 cursor-pointer items-center rounded-[0.875rem] bg-text px-5 font-strong text-canvas has-focus-visible:outline-2 has-focus-visible:outline-offset-2 has-focus-visible:outline-accent">
@@ -46,12 +46,12 @@ export function ReplayEntry() {
               />
             </label>
             <Button size="large" onClick={() => setChosen(sampleClass)}>
-              See a class of eight
+              Watch a sample class
             </Button>
           </>
         }
       >
-        <p>Drop a file here: a trace, a report, a scenario or a Jepsen history. It stays in this tab.</p>
+        <p>Drop a file here: a trace, a report, a scenario or a Jepsen history. Nothing is uploaded.</p>
       </MessagePage>
     </div>
   );
@@ -61,14 +61,15 @@ export function ReplayEntry() {
 const sampleClass: { readonly title: string; readonly tapes: readonly Tape[] } = {
   title: "A class of eight",
   tapes: [
-    { name: "The leader dies", read: () => read(new URL("./leader-dies.jsonl.gz", import.meta.url)) },
-    { name: "The room splits", read: () => read(new URL("./room-splits.jsonl.gz", import.meta.url)) },
+    { name: "The primary crashes", read: () => read(new URL("./leader-dies.jsonl.gz", import.meta.url)) },
+    { name: "A network partition", read: () => read(new URL("./room-splits.jsonl.gz", import.meta.url)) },
   ],
 };
 
 async function read(address: URL): Promise<Result<Blob, string>> {
   const answer = await fetch(address).catch(() => null);
-  if (answer?.ok !== true) return { ok: false, error: "The recording could not be fetched. Try it again." };
+  if (answer?.ok !== true)
+    return { ok: false, error: "The recording could not be downloaded. Please try again." };
   return { ok: true, value: await answer.blob() };
 }
 
@@ -96,8 +97,8 @@ export function ClassEntry({ code }: { readonly code: string }) {
   }, [code]);
   if (found === null) {
     return (
-      <MessagePage title="See a class again">
-        <p role="status">Asking for its recordings…</p>
+      <MessagePage title="Replay a class">
+        <p role="status">Loading the recordings…</p>
       </MessagePage>
     );
   }
@@ -122,14 +123,14 @@ function NotFound({ error, code }: { readonly error: ApiError; readonly code: st
     return <RefusedPage error={error} code={code} page="lab" />;
   return (
     <MessagePage
-      title="This class opens by its whole link"
+      title="This replay link is incomplete"
       actions={
         <a href="/replay" className={buttonClass("main", "normal")}>
           Open a file instead
         </a>
       }
     >
-      <p>The part after # is missing or wrong. Ask whoever sent the link for all of it.</p>
+      <p>The part after # is missing or wrong. Ask the sender for the full link.</p>
     </MessagePage>
   );
 }

@@ -25,7 +25,7 @@ export type FromReplay = { readonly id: number; readonly value: unknown } | { re
 let run: RecordedRun | null = null;
 
 async function open(file: Blob): Promise<Result<ShownFile, string>> {
-  const text = await textIn(file, largestBytes, "This file is larger than 150 MB, more than a tab can hold");
+  const text = await textIn(file, largestBytes, "This file is larger than 150 MB, the limit for a replay");
   if (!text.ok) return { ok: false, error: `${text.error}.` };
   const read = openFile(text.value);
   if (!read.ok || read.value.is !== "recording") return read as Result<ShownFile, string>;

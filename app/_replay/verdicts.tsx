@@ -5,11 +5,11 @@ import { meanings, verdictWords } from "../_solo/checks";
 
 const asked: Readonly<Record<Judged["check"], string>> = {
   ...meanings,
-  serializable: "As if one transaction came after the other",
-  "set-full": "What was added is there, and nothing else",
-  counter: "Every read is a right sum",
-  queue: "What comes out had gone in, and comes out once",
-  "total-queue": "What went in comes out",
+  serializable: "Serializability (transactions appear to run one at a time)",
+  "set-full": "Set (contains exactly what was added)",
+  counter: "Counter (every read is a possible total)",
+  queue: "Queue (no unexpected or duplicate items)",
+  "total-queue": "Queue (no lost items)",
 };
 
 /** A history without cities cannot be drawn on a map: which promises it broke, and the operations that show it. */
@@ -28,7 +28,7 @@ export function Verdicts({
     <main className="mx-auto max-w-5xl px-5 py-6">
       <header className="flex flex-wrap items-center justify-between gap-4">
         <h1 className="font-strong text-headline max-lg:text-title">{headlineOf(lines)}</h1>
-        <Button onClick={onClose}>Another file</Button>
+        <Button onClick={onClose}>Open another file</Button>
       </header>
       <CutNote line={cutLine} />
       <List lines={broken} />
@@ -37,7 +37,7 @@ export function Verdicts({
       ) : (
         others.length > 0 && (
           <details className="mt-5">
-            <summary className="min-h-11 cursor-pointer py-2 font-city">What else was asked</summary>
+            <summary className="min-h-11 cursor-pointer py-2 font-city">Other checks</summary>
             <List lines={others} />
           </details>
         )
@@ -49,9 +49,9 @@ export function Verdicts({
 /** Nothing is said to be unbroken that was not put to the test. */
 function headlineOf(lines: readonly Judged[]): string {
   const has = (name: Judged["verdict"]) => lines.some(({ verdict }) => verdict === name);
-  if (has("violated")) return "This history breaks a promise";
-  if (has("unknown")) return "Whether a promise is broken stays open";
-  return has("holds") ? "Nothing broken was found" : "No promise was put to the test";
+  if (has("violated")) return "This history violates a guarantee";
+  if (has("unknown")) return "Some checks were inconclusive";
+  return has("holds") ? "No violations found" : "No guarantee could be tested";
 }
 
 function List({ lines }: { readonly lines: readonly Judged[] }) {
@@ -78,7 +78,7 @@ function List({ lines }: { readonly lines: readonly Judged[] }) {
 /** Transactions each of which had to come before the next one, and the last before the first. */
 function CirclePicture({ circle }: { readonly circle: Judged["circle"] }) {
   return (
-    <ol aria-label="What shows it" className="mt-3 max-w-3xl">
+    <ol aria-label="Counterexample" className="mt-3 max-w-3xl">
       {circle.map(({ words, why }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a step is its place.
         <li key={i}>
@@ -86,11 +86,11 @@ function CirclePicture({ circle }: { readonly circle: Judged["circle"] }) {
             {words}
           </span>
           <p className="ml-5 border-line border-l-2 py-2 pl-4 text-note text-muted wrap-anywhere">
-            came before {i + 1 === circle.length ? "the first one" : "the next one"}: {why}
+            must precede {i + 1 === circle.length ? "the first one" : "the next one"}: {why}
           </p>
         </li>
       ))}
-      <li className="text-note">Back at the first one, which would have come before itself.</li>
+      <li className="text-note">This is a cycle: the first transaction would have to precede itself.</li>
     </ol>
   );
 }
@@ -99,7 +99,7 @@ function CirclePicture({ circle }: { readonly circle: Judged["circle"] }) {
 function ProofPicture({ proof }: { readonly proof: NonNullable<Judged["proof"]> }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard.
-    <section aria-label="What shows it" tabIndex={0} className="mt-3 overflow-x-auto pb-2">
+    <section aria-label="Counterexample" tabIndex={0} className="mt-3 overflow-x-auto pb-2">
       <div
         className="grid gap-y-2"
         style={{ gridTemplateColumns: `auto repeat(${proof.columns}, minmax(max-content, 1fr))` }}
@@ -134,7 +134,7 @@ export function CutNote({ line }: { readonly line: number | null }) {
   if (line === null) return null;
   return (
     <p role="status" className="text-note text-muted">
-      The file is cut off in line {line}. This is what came before.
+      The file is truncated at line {line}. Everything before that line is shown.
     </p>
   );
 }

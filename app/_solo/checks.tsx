@@ -3,29 +3,30 @@ import { promises } from "@/lib/history/checks/promises";
 import type { CheckName, CheckResult, VerdictName } from "@/lib/protocol/report";
 import type { CheckedRun } from "@/lib/tools/solo/recorded-run";
 import type { Proof } from "../_diagram/stops";
+import { WithTerms } from "../_glossary/term";
 
 /** What each property means to whoever uses the system. */
 export const meanings: Readonly<Record<CheckName, string>> = {
-  linearizable: "Everybody sees one copy, always the newest",
-  sequential: "Everybody sees the same order",
-  causal: "An answer is never seen before its question",
-  "causal-convergence": "The same, and all agree in the end",
-  "read-your-writes": "You see what you wrote",
-  "monotonic-reads": "What you have seen stays seen",
-  "monotonic-writes": "Your writes keep their order",
-  "writes-follow-reads": "What you write comes after what you read",
-  convergence: "In the end all copies are the same",
-  "split-brain": "Never two leaders at once",
-  "lost-update": "No change is overwritten unseen",
+  linearizable: "Linearizability (every read sees the latest write)",
+  sequential: "Sequential consistency (all clients see one order)",
+  causal: "Causal consistency (causes are seen before effects)",
+  "causal-convergence": "Causal convergence (causal, and replicas agree on the order)",
+  "read-your-writes": "Read-your-writes (a client sees its own writes)",
+  "monotonic-reads": "Monotonic reads (reads never go back in time)",
+  "monotonic-writes": "Monotonic writes (a client’s writes apply in order)",
+  "writes-follow-reads": "Writes follow reads (a write is ordered after what its client read)",
+  convergence: "Convergence (all replicas end up identical)",
+  "split-brain": "No split brain (one primary at a time)",
+  "lost-update": "No lost updates (no write is silently overwritten)",
 };
 export const verdictWords: Readonly<Record<VerdictName, string>> = {
   holds: "held",
-  violated: "broken",
-  unknown: "not decided in time",
-  "no-evidence": "not put to the test",
-  "not-promised": "has no meaning here",
+  violated: "violated",
+  unknown: "undecided",
+  "no-evidence": "not tested",
+  "not-promised": "not applicable",
 };
-const promised = { yes: "promised", no: "not promised", meaningless: "" } as const;
+const promised = { yes: "guaranteed by this system", no: "not guaranteed", meaningless: "" } as const;
 
 /** Holds the run against everything that a replicated system can promise; each broken one opens its proof. */
 export function Checks({
@@ -46,15 +47,15 @@ export function Checks({
         className="mt-4 min-h-12 rounded-[1.125rem] bg-surface px-5 font-strong inset-ring-[1.5px] inset-ring-outline disabled:opacity-60"
         onClick={onAsk}
       >
-        {checked === "asked" ? "Checking…" : "What else was broken?"}
+        {checked === "asked" ? "Checking…" : "Check consistency guarantees"}
       </button>
     );
   }
   const proofs = proofsOf(checked);
   const rank = ({ verdict }: CheckResult) => Number(verdict !== "violated");
   return (
-    <section aria-label="Promises" className="mt-6">
-      <h2 className="font-strong text-title">What held, and what did not</h2>
+    <section aria-label="Consistency guarantees" className="mt-6">
+      <h2 className="font-strong text-title">Consistency guarantees</h2>
       <ul className="mt-3 divide-y divide-line border-y border-line">
         {[...checked.checks]
           .sort((a, b) => rank(a) - rank(b))
@@ -89,7 +90,9 @@ function Verdict({
   return (
     <li className="flex flex-wrap items-center gap-x-6 gap-y-1 py-3">
       <p className="w-96 max-w-full">
-        <span className="block font-city text-words">{meanings[check]}</span>
+        <span className="block font-city text-words">
+          <WithTerms text={meanings[check]} />
+        </span>
         <span className="text-note text-muted">{check}</span>
       </p>
       <p className="w-44">
@@ -117,7 +120,7 @@ export function proofsOf({ checks, ops }: CheckedRun): readonly (Proof & { reado
     const shown = ops.filter(({ id }) => witness?.ops.includes(id));
     if (shown.length === 0) return [];
     return {
-      ...{ check, title: ["Broken here:", `${meanings[check]}.`], ops: shown.map(({ id }) => id) },
+      ...{ check, title: ["Guarantee violated:", `${meanings[check]}.`], ops: shown.map(({ id }) => id) },
       fromMs: Math.min(...shown.map(({ callMs }) => callMs)),
       toMs: Math.max(...shown.map(({ callMs, retMs }) => retMs ?? callMs)),
     };

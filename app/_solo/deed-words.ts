@@ -7,5 +7,5 @@ type Named = (site: string) => string;
 export function deedWords(deed: TimedDeed, nameOf: Named): string | null {
   if (isFault(deed)) return faultOf(deed.do).done(deed, nameOf);
   if (deed.do === "promote") return `${nameOf(deed.site)} promoted`;
-  return deed.do === "configure" ? "other settings" : null;
+  return deed.do === "configure" ? "settings changed" : null;
 }

@@ -18,8 +18,8 @@ export const seenIn = ({ writesOk, lostWrites }: PodFigures): Seen => ({ saved: 
 export function differenceOf(seen: Seen, figures: PodFigures): string | null {
   const now = seenIn(figures);
   if (now.saved === seen.saved && now.lost === seen.lost) return null;
-  const cost = ({ saved, lost }: Seen) => `${saved} writes saved and ${lost} lost`;
-  return `This link was made by another version of Faultline. There it was ${cost(seen)} by now, here it is ${cost(now)}.`;
+  const cost = ({ saved, lost }: Seen) => `${saved} writes acknowledged and ${lost} lost`;
+  return `This link was made by another version of Faultline. At this point that version had ${cost(seen)}; this one has ${cost(now)}.`;
 }
 
 /** The first character says how the rest is written, so that a later version can still read it. */

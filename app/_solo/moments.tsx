@@ -1,22 +1,24 @@
 import type { SpaceTimePiece } from "@/lib/history/space-time/space-time";
-import { momentsOf } from "../_diagram/stops";
+import { momentsOf, type PrimaryNoun } from "../_diagram/stops";
 import { clockTime } from "../_kit/format";
 
 /** The diagram in words. What happened somewhere can be chosen, as a point of the diagram can. */
 export function Moments({
   piece,
   nameOf,
+  primary,
   onChoose,
 }: {
   readonly piece: SpaceTimePiece;
   readonly nameOf: (node: string) => string;
+  readonly primary: PrimaryNoun;
   readonly onChoose: (node: string, atMs: number) => void;
 }) {
   return (
     <details className="mt-5">
-      <summary className="min-h-11 cursor-pointer py-2 font-city">The same as a list</summary>
+      <summary className="min-h-11 cursor-pointer py-2 font-city">Show these events as a list</summary>
       <ol className="mt-1">
-        {momentsOf(piece, nameOf).map(({ atMs, text, node }) => (
+        {momentsOf(piece, nameOf, primary).map(({ atMs, text, node }) => (
           <li key={`${atMs} ${text}`} className="flex min-h-9 items-center">
             <span className="mr-3 text-muted tabular-nums">
               {clockTime(atMs)}.{String(Math.floor(atMs % 1000)).padStart(3, "0")}
@@ -26,7 +28,7 @@ export function Moments({
             ) : (
               <button
                 type="button"
-                title="What led here, and what came of it"
+                title="Show this event’s causes and effects"
                 className="min-h-9 text-left underline decoration-outline underline-offset-4"
                 onClick={() => onChoose(node, atMs)}
               >

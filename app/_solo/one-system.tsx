@@ -1,4 +1,4 @@
-export const ownSystem = "A system of its own";
+export const ownSystem = "Custom settings";
 
 /** The system that runs, until there are others to choose from; `onReach`: somebody is about to. */
 export function OneSystem({

@@ -26,7 +26,7 @@ export async function placeIn(fragment: string): Promise<Result<SharedMoment, st
 /** A scenario from anywhere, checked before anything runs. */
 export function readPlace(scenario: unknown, atMs: unknown): Result<SharedMoment, string> {
   const script = readScript(scenario);
-  if (!script.ok) return err(`This run cannot be played. ${script.error.path}: ${script.error.expected}.`);
+  if (!script.ok) return err(`This scenario is not valid. ${script.error.path}: ${script.error.expected}.`);
   const at = typeof atMs === "number" && atMs >= 0 ? Math.min(atMs, script.value.durationMs) : 0;
   return ok({ scenario: script.value, atMs: at });
 }

@@ -64,7 +64,7 @@ export function SoloBar({
   const repairs = repairsOf({ faults: pod.faults, isWhole: state.isWhole, down });
   return (
     <header className="relative flex flex-wrap items-center gap-x-7 gap-y-2 px-6 pt-2 lg:py-3 max-lg:px-4 max-sm:gap-x-3">
-      <h1 className="sr-only">Try it alone</h1>
+      <h1 className="sr-only">Sandbox</h1>
       {isSingleFile && <Wordmark />}
       {onBack !== null && (
         <button type="button" className={`${button} bg-sunken`} onClick={onBack}>
@@ -88,7 +88,7 @@ export function SoloBar({
         {failed ?? hintOf(pod, line)}{" "}
         {state.deeds.length === 0 && (
           <a href={pageAt("news") || `${soloAddress()}?scenario`} className="whitespace-nowrap underline">
-            Or see a story.
+            Or watch an example.
           </a>
         )}
       </p>
@@ -102,7 +102,7 @@ export function SoloBar({
               void perform({ do: "partition", groups: groupsOf(line, pod) });
             }}
           >
-            Cut along the line
+            Partition along the line
           </button>
         ) : (
           repairs.length > 0 && (
@@ -120,11 +120,13 @@ export function SoloBar({
           write={desk.save}
           more={[
             {
-              ...{ name: "One page", use: "goes on anywhere, without a network" },
+              name: "Web page",
+              use: "one file that runs offline",
               save: async () => saveOneFile(await desk.link()),
             },
             {
-              ...{ name: "Scenario", use: "for npm run sim, or to be edited" },
+              name: "Scenario",
+              use: "to edit, or for npm run sim",
               save: async () =>
                 download("faultline.json", `${JSON.stringify(await desk.scenario(), null, 2)}\n`),
             },
@@ -147,9 +149,12 @@ export function SoloBar({
 }
 
 function hintOf(pod: PodPicture, line: CutLine | null): string {
-  if (line !== null) return "Both sides are named at the line. Escape takes it away.";
+  if (line !== null) return "The line shows the two sides of the partition. Press Escape to cancel.";
   return (
-    whomAllWaitFor(pod) ?? pod.hints[0] ?? pod.waitingFor ?? "Click a city, or drag a line across the map."
+    whomAllWaitFor(pod) ??
+    pod.hints[0] ??
+    pod.waitingFor ??
+    "Click a city to break it, or drag a line to partition the network."
   );
 }
 
@@ -172,7 +177,7 @@ async function ownText(): Promise<string | null> {
 
 async function fetched(): Promise<string> {
   const answer = await fetch(new URL("one-file.html", `${soloAddress().replace(/\/(index\.html)?$/, "")}/`));
-  if (!answer.ok) throw new Error(`the file's template: ${answer.status}`);
+  if (!answer.ok) throw new Error(`Could not load the page template: ${answer.status}`);
   return answer.text();
 }
 

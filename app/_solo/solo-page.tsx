@@ -245,11 +245,11 @@ function CityInside({
       <p className="text-muted">
         {siteWords(site)}
         {inside !== null &&
-          `, ${inside.lagOps === null || inside.lagOps === 0 ? "up to date" : `${inside.lagOps} behind`}`}
+          `, ${inside.lagOps === null || inside.lagOps === 0 ? "up to date" : `${inside.lagOps} ${inside.lagOps === 1 ? "write" : "writes"} behind`}`}
       </p>
       {site.cannotWrite !== null && <p>{site.cannotWrite}</p>}
       {keys.length === 0 ? (
-        <p className="text-muted">{inside === null ? "It is down." : "It holds nothing yet."}</p>
+        <p className="text-muted">{inside === null ? "This site is down." : "No data yet."}</p>
       ) : (
         <dl className="border-t border-line">
           {keys.map(([key, { value }]) => (
@@ -263,7 +263,7 @@ function CityInside({
       <VersionsKept versions={inside?.versions ?? null} nameOf={cityName} />
       {rules.length > 0 && (
         <section>
-          <h3 className="font-strong">“{keys[0]?.[0]}” under every rule</h3>
+          <h3 className="font-strong">“{keys[0]?.[0]}” under each merge rule</h3>
           <dl>
             {rules.map(([rule, values]) => (
               <div key={rule} className="flex justify-between gap-4 py-1">
@@ -304,22 +304,22 @@ function KeptRuns({ desk, state }: { readonly desk: Desk; readonly state: SoloSt
   const others = state.kept.length - 1;
   return (
     <section
-      aria-label="The run before"
+      aria-label="Previous run"
       className="flex flex-wrap items-center gap-x-6 gap-y-2 border-t border-line bg-surface px-6 py-2 max-lg:px-4"
     >
       <p>
-        <b className="font-strong">Before:</b> {systemOf(last)}, {costOf(last.result)}.
+        <b className="font-strong">Previous run:</b> {systemOf(last)}, {costOf(last.result)}.
       </p>
       <ServedStrip served={last.served} className="h-6 w-60" />
       <p>
-        <b className="font-strong">Now:</b> {costOf(state.result)}.
+        <b className="font-strong">This run:</b> {costOf(state.result)}.
       </p>
       <button
         type="button"
         className="ml-auto min-h-11 rounded-[0.875rem] bg-sunken px-4 font-city"
         onClick={() => desk.do({ do: "return", run: 0 })}
       >
-        Back to the one before
+        Return to the previous run
       </button>
       {others > 0 && (
         <select
@@ -343,8 +343,8 @@ function KeptRuns({ desk, state }: { readonly desk: Desk; readonly state: SoloSt
   );
 }
 
-const systemOf = ({ system }: KeptRun) => system ?? "settings of its own";
+const systemOf = ({ system }: KeptRun) => system ?? "Custom settings";
 
 function costOf({ lostWrites, downMs }: SoloResult): string {
-  return `${lostWrites} lost, ${downMs === 0 ? "never down" : `down for ${seconds(downMs)}`}`;
+  return `${lostWrites} ${lostWrites === 1 ? "write" : "writes"} lost, ${downMs === 0 ? "no downtime" : `down for ${seconds(downMs)}`}`;
 }

@@ -9,11 +9,11 @@ export function Stories() {
       {pageAt("news") !== "" && (
         <p className="-mt-3 mb-5">
           <a href={pageAt("news")} className="underline underline-offset-4">
-            They made the news: live through one.
+            Replay a real outage that made the news.
           </a>
         </p>
       )}
-      <h2 className="sr-only">All stories</h2>
+      <h2 className="sr-only">All scenarios</h2>
       <StoryGroups />
     </main>
   );

@@ -4,7 +4,7 @@ import type { Json } from "@/lib/kernel/json";
 import type { Report, ReportOp } from "@/lib/protocol/report";
 import { capital } from "@/lib/protocol/words";
 import type { Script } from "@/lib/tools/solo/scripts";
-import { stopsBySort } from "../_diagram/stops";
+import { primaryNoun, stopsBySort } from "../_diagram/stops";
 import { shortValue } from "../_kit/format";
 import { proofsOf } from "./checks";
 import { deedWords } from "./deed-words";
@@ -36,12 +36,12 @@ export function tellingOf(
     expect.flatMap((each) => ("check" in each && each.verdict === "violated" ? [each.check] : [])),
   );
   const proofs = proofsOf(report).filter(({ check }) => about.has(check));
-  const { losses, ...others } = stopsBySort(stops, proofs, nameOf);
+  const { losses, ...others } = stopsBySort(stops, proofs, nameOf, primaryNoun(report.config));
   const lost = losses.map(({ atMs, say }, i) => {
     const count = stops.losses[i]?.count ?? 1;
     return {
       atMs,
-      text: [`${count} saved ${count === 1 ? "write" : "writes"} lost.`, ...say(null)].join(" "),
+      text: [`${count} acknowledged ${count === 1 ? "write" : "writes"} lost.`, ...say(null)].join(" "),
     };
   });
   const seen = Object.values(others).flatMap((each) =>
@@ -49,7 +49,7 @@ export function tellingOf(
   );
   const end = expect.flatMap((each, i): readonly Told[] =>
     "everywhere" in each && report.expect[i]?.ok === true
-      ? [{ atMs: durationMs, text: `In the end everybody has ${each.key} = ${shown(each.everywhere)}.` }]
+      ? [{ atMs: durationMs, text: `Every site ends with ${each.key} = ${shown(each.everywhere)}.` }]
       : [],
   );
   const telling = [...done, ...asked, ...seen, ...lost, ...end].sort((a, b) => a.atMs - b.atMs);
@@ -57,7 +57,7 @@ export function tellingOf(
   return telling.filter((told) => first.get(told.text) === told);
 }
 
-const answers = { ok: "saved", fail: "refused", unknown: "no answer" } as const;
+const answers = { ok: "acknowledged", fail: "rejected", unknown: "timed out" } as const;
 
 function operationWords(
   { session, f, key, arg, value, status, servedBy }: ReportOp,
@@ -76,7 +76,7 @@ const siblingsSchema = z.object({ siblings: z.array(z.json()) });
 /** A value without its brackets: who reads a story looks for what is in it. */
 function shown(value: Json | undefined): string {
   const several = siblingsSchema.safeParse(value);
-  if (several.success) return several.data.siblings.map(shown).join(" beside ");
+  if (several.success) return several.data.siblings.map(shown).join(" alongside ");
   if (Array.isArray(value)) return value.map(shown).join(" and ") || "nothing";
   if (typeof value !== "object" || value === null) return shortValue(value, 40);
   return Object.entries(value)

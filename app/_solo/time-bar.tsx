@@ -51,13 +51,13 @@ export function TimeBar({
   return (
     <section
       aria-label="Time"
-      className="flex items-center gap-x-8 gap-y-2 border-t border-line bg-surface px-6 pt-2.5 pb-1 max-lg:flex-wrap max-lg:px-4"
+      className="flex items-center gap-x-8 gap-y-2 border-t border-line bg-surface px-6 pt-2.5 pb-1 max-lg:flex-wrap max-lg:px-4 max-sm:gap-x-2"
     >
       <div className="flex items-center gap-2">
         {!isRecorded && (
           <button
             type="button"
-            aria-label="Undo the last thing done"
+            aria-label="Undo the last action"
             title="Undo"
             disabled={state.deeds.length === 0}
             className={`${button} bg-sunken disabled:opacity-40`}
@@ -69,7 +69,7 @@ export function TimeBar({
         <button
           type="button"
           aria-label={isPlaying ? "Pause" : "Play"}
-          className="flex size-19 items-center justify-center rounded-[1.25rem] bg-text text-canvas"
+          className="flex size-19 items-center justify-center rounded-[1.25rem] bg-text text-canvas max-sm:size-14"
           onClick={() => desk.do(isPlaying ? { do: "pause" } : { do: "play", speed })}
         >
           {isPlaying ? (
@@ -89,8 +89,8 @@ export function TimeBar({
         {!isPlaying && !isRecorded && (
           <button
             type="button"
-            aria-label="To the next event"
-            title="To the next event"
+            aria-label="Step to the next event"
+            title="Step to the next event"
             className={`${button} bg-sunken`}
             onClick={() => desk.do({ do: "step" })}
           >
@@ -113,7 +113,7 @@ export function TimeBar({
       <output
         // On a phone there is room for one clock.
         className={cx("text-title font-city tabular-nums", then === null ? "ml-auto" : "max-lg:hidden")}
-        aria-label="Time of the run"
+        aria-label="Elapsed time"
       >
         {clockTime(atMs)}
         {!isRecorded && atMs < headMs - stripMs && (
@@ -122,7 +122,7 @@ export function TimeBar({
             className="block text-note font-city underline"
             onClick={() => desk.do({ do: "go", atMs: headMs })}
           >
-            to {clockTime(headMs)}
+            Skip to {clockTime(headMs)}
           </button>
         )}
       </output>
@@ -160,7 +160,7 @@ function Strip({
       </svg>
       <input
         type="range"
-        aria-label="Moment of the run"
+        aria-label="Playback position"
         aria-valuetext={clockTime(state.atMs)}
         min={0}
         max={endMs}

@@ -25,7 +25,7 @@ export type Variant = {
 /** What is changed from row to row. */
 export type Change = { readonly ask: string; readonly variants: readonly Variant[] };
 
-export const everySystem = "Which system?";
+export const everySystem = "Compare all systems";
 
 /** Every way to vary a run: its whole system, or one thing about it, with the answers that the workbench has. */
 export function changesOf(scenario: Script, mine: string | null): readonly Change[] {

@@ -3,7 +3,7 @@ import { MessagePage } from "../_kit/message-page";
 /** Until the first picture of the run is there. */
 export function Waking() {
   return (
-    <MessagePage title="Waking five cities">
+    <MessagePage title="Starting the simulation">
       <p role="status">The whole cluster runs in this tab.</p>
     </MessagePage>
   );

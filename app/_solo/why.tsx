@@ -6,7 +6,15 @@ import type { PieceAsked, SpaceTimePiece } from "@/lib/history/space-time/space-
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { CheckedRun } from "@/lib/tools/solo/recorded-run";
 import { SpaceTimeDiagram } from "../_diagram/space-time-diagram";
-import { type Sort, type Stop, type StopsBySort, sorts, stopAt, stopsBySort } from "../_diagram/stops";
+import {
+  primaryNoun,
+  type Sort,
+  type Stop,
+  type StopsBySort,
+  sorts,
+  stopAt,
+  stopsBySort,
+} from "../_diagram/stops";
 import { clockTime } from "../_kit/format";
 import { Opening } from "../_kit/opening";
 import { useEscape } from "../_kit/use-escape";
@@ -45,25 +53,31 @@ export function Why({
   const [checked, setChecked] = useState<CheckedRun | "asked" | null>(null);
   const [look, setLook] = useState<Look | null>(null);
   const piece = usePiece(run, look?.asked ?? null);
+  const primary = primaryNoun(state.picture.view.cluster);
   const names = useRef(nameOf);
   names.current = nameOf;
   const stops = useMemo(() => {
     const proofs = checked === null || checked === "asked" ? [] : proofsOf(checked);
-    return stopsBySort(found ?? noStops, proofs, (site) => names.current(site));
-  }, [found, checked]);
+    return stopsBySort(found ?? noStops, proofs, (site) => names.current(site), primary);
+  }, [found, checked, primary]);
   const endMs = state.headMs;
   useEffect(() => {
     void run.stops().then((all) => {
       setFound(all);
-      const by = stopsBySort(all, [], (site) => names.current(site));
+      const by = stopsBySort(all, [], (site) => names.current(site), primary);
       const first = stopAt(by, all, atMs);
       const stop = first === null ? undefined : by[first.sort][first.place];
       const fromMs = Math.max(0, atMs - lastMs);
       const asked = { fromMs, toMs: fromMs + lastMs, ops: [], areLost: false };
-      const nothing = { asked, say: () => ["Nothing is lost here."], sort: "losses", place: null } as const;
+      const nothing = {
+        asked,
+        say: () => ["No writes were lost in this run."],
+        sort: "losses",
+        place: null,
+      } as const;
       setLook(first === null || stop === undefined ? nothing : { ...stop, ...first });
     });
-  }, [run, atMs]);
+  }, [run, atMs, primary]);
   if (found === null || look === null) return <Opening title="Why?" />;
 
   const { asked, sort, place } = look;
@@ -76,7 +90,7 @@ export function Why({
     if (stop !== undefined) setLook({ ...stop, sort: next, place: at });
   }
   function choose(node: string, chosenMs: number): void {
-    const title = [`${lineName(node)} at ${clockTime(chosenMs)}:`, "what led here, and what came of it."];
+    const title = [`${lineName(node)} at ${clockTime(chosenMs)}:`, "its causes and effects."];
     setLook((old) =>
       old === null
         ? old
@@ -122,13 +136,16 @@ export function Why({
         </nav>
       </header>
       {loss !== undefined && loss.count > 1 && (
-        <p className="mt-2 text-words text-muted">{loss.count - 1} more went with it.</p>
+        <p className="mt-2 text-words text-muted">
+          {loss.count} writes were lost together, including this one.
+        </p>
       )}
-      <div className="mt-3 h-[min(46rem,62dvh)] min-h-80">
+      <div className="mt-3 h-[min(46rem,55dvh)] min-h-80">
         {piece !== null && (
           <SpaceTimeDiagram
             piece={piece}
             sites={state.picture.sites.map(({ id }) => id)}
+            primary={primary}
             isLedByAll={everySiteWrites(state.picture.view.cluster.mode)}
             nameOf={lineName}
             onChoose={choose}
@@ -137,17 +154,12 @@ export function Why({
         )}
       </div>
       <div className="mt-4 flex items-center gap-3">
-        <button
-          type="button"
-          aria-label="See more time"
-          className={`${button} bg-sunken`}
-          onClick={() => zoom(2)}
-        >
+        <button type="button" aria-label="Zoom out" className={`${button} bg-sunken`} onClick={() => zoom(2)}>
           <Minus aria-hidden="true" className="size-5" />
         </button>
         <button
           type="button"
-          aria-label="Look closer"
+          aria-label="Zoom in"
           className={`${button} bg-sunken`}
           onClick={() => zoom(0.5)}
         >
@@ -155,7 +167,7 @@ export function Why({
         </button>
         <WindowBar state={state} losses={found.losses} shown={asked} onLook={pan} />
       </div>
-      {piece !== null && <Moments piece={piece} nameOf={lineName} onChoose={choose} />}
+      {piece !== null && <Moments piece={piece} primary={primary} nameOf={lineName} onChoose={choose} />}
       <Checks
         checked={checked}
         onAsk={() => {
@@ -223,7 +235,7 @@ function StopNav({
       )}
       {present.length > 1 && (
         <select
-          aria-label="Go through"
+          aria-label="Type of event"
           value={sort}
           className="min-h-12 rounded-[1.125rem] bg-surface px-3 font-city inset-ring-[1.5px] inset-ring-outline"
           onChange={({ target }) => onStop(target.value as Sort, 0)}

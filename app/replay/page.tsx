@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
 import { ReplayEntry } from "../_replay/replay-entry";
 
-export const metadata: Metadata = { title: "See a run again" };
+export const metadata: Metadata = { title: "Replay a run" };
 
 /** A recorded run from a file, which stays in this tab. */
 export default function ReplayPage() {

@@ -145,7 +145,7 @@ async function moments(browser: Browser, address: string): Promise<void> {
     },
     { site: frankfurt },
   );
-  await page.getByLabel("Time of the run").filter({ hasText: "0:30" }).waitFor();
+  await page.getByLabel("Elapsed time").filter({ hasText: "0:30" }).waitFor();
   await page.getByRole("button", { name: "What if?" }).hover();
   await page.waitForTimeout(1000);
   const [first, all] = await page

@@ -50,7 +50,7 @@ test("below any path of any server one person breaks a cluster, and saves it as 
   await page.getByText("Save", { exact: true }).click();
   const [saved] = await Promise.all([
     page.waitForEvent("download"),
-    page.getByRole("button", { name: /^One page/ }).click(),
+    page.getByRole("button", { name: /^Web page/ }).click(),
   ]);
   const file = join(folder, "saved.html");
   await saved.saveAs(file);
@@ -87,10 +87,12 @@ test("a sample class is seen again without a server: what it lost, why, and what
 }) => {
   const stray = strays(page);
   await page.goto(`${root}replay/index.html`);
-  await page.getByRole("button", { name: "See a class of eight" }).click();
+  await page.getByRole("button", { name: "Watch a sample class" }).click();
   await page.getByRole("button", { name: /^35 lost at/ }).click();
   const headline = page.getByRole("heading", { level: 1 });
-  await expect(headline).toHaveText("Sydney’s vote never crossed the cut.Then Frankfurt led, without it.");
+  await expect(headline).toHaveText(
+    "Sydney’s vote never crossed the partition.Then Frankfurt took over without it.",
+  );
   await page.getByRole("button", { name: "Back to the run" }).click();
   await page.getByRole("button", { name: "What if?" }).click();
   await expect(headline).toContainText("Your class lost 35 writes and left Frankfurt waiting for 4.2 s.");

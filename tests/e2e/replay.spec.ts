@@ -23,8 +23,8 @@ test("a class is seen again by its link, asked why, and is simulated with every 
   await page.goto(`${server.origin}/replay/${lab.code}#${lab.replayToken}`);
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Monday’s class");
   await page.getByRole("button", { name: "Why?", exact: true }).click();
-  await page.getByRole("button", { name: "What else was broken?" }).click();
-  await expect(page.getByRole("heading", { name: "What held, and what did not" })).toBeVisible();
+  await page.getByRole("button", { name: "Check consistency guarantees" }).click();
+  await expect(page.getByRole("heading", { name: "Consistency guarantees" })).toBeVisible();
   await page.getByRole("button", { name: "Back to the run" }).click();
   await page.getByRole("button", { name: "What if?" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toContainText("Your class lost");
@@ -34,7 +34,7 @@ test("a class is seen again by its link, asked why, and is simulated with every 
 
   await page.goto(`${server.origin}/replay/${lab.code}#wrong`);
   await page.reload();
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("This class opens by its whole link");
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("This replay link is incomplete");
 });
 
 test("a history that others recorded is judged, and what shows the violation is drawn", async ({
@@ -48,14 +48,14 @@ test("a history that others recorded is judged, and what shows the violation is 
   await page.goto(`${server.origin}/replay`);
   const file = { name: "history.edn", mimeType: "text/plain", buffer: Buffer.from(calls.join("\n")) };
   await page.getByLabel("Choose a file").setInputFiles(file);
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("This history breaks a promise");
-  await expect(page.getByLabel("What shows it")).toHaveText("writes 1reads 0");
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("This history violates a guarantee");
+  await expect(page.getByLabel("Counterexample")).toHaveText("writes 1reads 0");
 });
 
 test("files open as people save them, and what cannot be read says why", async ({ server, page }) => {
   await page.goto(`${server.origin}/replay`);
   const open = async (name: string, content: string | Buffer) => {
-    const another = page.getByRole("button", { name: "Another file" });
+    const another = page.getByRole("button", { name: "Open another file" });
     if (await another.isVisible()) await another.click();
     const file = { name, mimeType: "application/octet-stream", buffer: Buffer.from(content) };
     await page.getByLabel("Choose a file").setInputFiles(file);
@@ -65,11 +65,11 @@ test("files open as people save them, and what cannot be read says why", async (
     `{:process 1, :type :${type}, :value [[:r :y nil] [:w :x 1]]}`,
   ];
   await open("history.edn", [...steps("invoke"), ...steps("ok")].join("\r\n"));
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("This history breaks a promise");
-  await expect(page.getByLabel("What shows it").getByRole("listitem")).toHaveText([
-    /^reads x nothing, writes y 1came before the next one/,
-    /^reads y nothing, writes x 1came before the first one/,
-    /^Back at the first one/,
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("This history violates a guarantee");
+  await expect(page.getByLabel("Counterexample").getByRole("listitem")).toHaveText([
+    /^reads x nothing, writes y 1must precede the next one/,
+    /^reads y nothing, writes x 1must precede the first one/,
+    /^This is a cycle/,
   ]);
   await open("run.zip", Buffer.from("PK\u0003\u0004"));
   const refusal = (words: RegExp) => page.getByRole("alert").filter({ hasText: words });
@@ -79,7 +79,7 @@ test("files open as people save them, and what cannot be read says why", async (
 
   const trace = gunzipSync(readFileSync("app/_replay/leader-dies.jsonl.gz"));
   await open("cut.jsonl.gz", gzipSync(trace).subarray(0, 60_000));
-  await expect(page.getByRole("status").filter({ hasText: "cut off in line" })).toBeVisible();
+  await expect(page.getByRole("status").filter({ hasText: "truncated at line" })).toBeVisible();
   await open(
     "scenario.yaml",
     Buffer.from("\ufeffname: Typed by hand\nsites: [mumbai, pune]\ndurationMs: 5000\n", "utf16le"),

@@ -34,7 +34,7 @@ test("one person breaks a cluster, goes back, and sends a link that shows the sa
   // Time stands still meanwhile: an outage lasts some seconds, however slowly somebody clicks.
   await page.getByRole("button", { name: "Pause" }).click();
   await page.getByRole("button", { name: /^Frankfurt/ }).click();
-  await page.getByRole("button", { name: "Cut off" }).click();
+  await page.getByRole("button", { name: "Isolate" }).click();
   await page.getByRole("button", { name: "Crash" }).click();
   await page.evaluate(async () => {
     const run = Reflect.get(window, "faultline") as unknown as SoloScript;
@@ -51,7 +51,7 @@ test("one person breaks a cluster, goes back, and sends a link that shows the sa
   await page.getByRole("button", { name: "Pause" }).click();
   await page.getByRole("button", { name: "Copy link" }).click();
   await expect(page).toHaveURL(/#1./);
-  const time = (on: typeof page) => on.getByLabel("Time of the run").textContent();
+  const time = (on: typeof page) => on.getByLabel("Elapsed time").textContent();
   const other = await context.newPage();
   await other.goto(page.url());
   await other.getByRole("button", { name: "Pause" }).click();
@@ -117,7 +117,7 @@ test("what is shared before the last action opens, can be shared again from ther
     run.goTo(3000);
   });
   for (const time of ["first", "second"]) {
-    await expect(page.getByLabel("Time of the run"), time).toContainText("0:03");
+    await expect(page.getByLabel("Elapsed time"), time).toContainText("0:03");
     await page.getByRole("button", { name: "Copy link" }).click();
     await expect(page).toHaveURL(/#1./);
     await page.reload();
@@ -149,19 +149,19 @@ test("a mark of a loss opens why it happened: the diagram, the same as a list, a
   });
   await page.getByRole("button", { name: /lost at .*: why\?$/ }).click();
   const headline = page.getByRole("heading", { level: 1 });
-  await expect(headline).toContainText("never crossed the cut.");
-  await expect(headline).toContainText(/Then .* led, without it\./);
-  await page.getByText("The same as a list").click();
-  await expect(page.getByText(/^.*Frankfurt saves the vote of/)).toBeVisible();
-  await page.getByRole("button", { name: "What else was broken?" }).click();
+  await expect(headline).toContainText("never crossed the partition.");
+  await expect(headline).toContainText(/Then .* took over without it\./);
+  await page.getByText("Show these events as a list").click();
+  await expect(page.getByText(/^.*Frankfurt saves .*’s vote/)).toBeVisible();
+  await page.getByRole("button", { name: "Check consistency guarantees" }).click();
   await page
     .getByRole("button", { name: /^Show me/ })
     .first()
     .click();
-  await expect(headline).toContainText("Broken here:");
+  await expect(headline).toContainText("Guarantee violated:");
   await page.getByRole("button", { name: "Back to the run" }).click();
   await page.getByRole("button", { name: "Why?", exact: true }).click();
-  await expect(headline).toContainText("never crossed the cut.");
+  await expect(headline).toContainText("never crossed the partition.");
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
 });
@@ -194,10 +194,10 @@ test("a story is chosen from the list, tells what happens when it happens, and r
     .getByRole("link", { name: "Failover with asynchronous replication loses an acknowledged write" })
     .click();
   const story = page.getByRole("list", { name: "The story so far" });
-  await expect(story).toContainText("Alice writes x = A in Mumbai: saved.");
+  await expect(story).toContainText("Alice writes x = A in Mumbai: acknowledged.");
   await expect(story).not.toContainText("lost");
   await page.evaluate(() => (Reflect.get(window, "faultline") as unknown as SoloScript).goTo(25_000));
-  await expect(story).toContainText("1 saved write lost. Only Mumbai had Mumbai’s write.");
+  await expect(story).toContainText("1 acknowledged write lost. Only Mumbai had Mumbai’s write.");
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
 });
 
@@ -214,7 +214,7 @@ test("the map is there before the run's Worker has said a word", async ({ server
   await page.goto(`${server.origin}/solo`);
   await expect(page.getByRole("group", { name: "Frankfurt", exact: true })).toHaveText(/primary/);
   await expect(page.getByRole("button", { name: /^Frankfurt/ })).toBeVisible();
-  await expect(page.getByLabel("Time of the run")).toHaveText(/^0:00/);
+  await expect(page.getByLabel("Elapsed time")).toHaveText(/^0:00/);
 });
 
 test("the Save menu works where buttons take no focus, and shows its errors", async ({ server, page }) => {
@@ -231,14 +231,14 @@ test("the Save menu works where buttons take no focus, and shows its errors", as
   );
   const [menu, csv] = [page.getByText("Save", { exact: true }), page.getByRole("button", { name: /^CSV/ })];
   await menu.click();
-  await page.getByRole("button", { name: /^One page/ }).click();
+  await page.getByRole("button", { name: /^Web page/ }).click();
   await expect(page.getByText("Could not save")).toBeInViewport({ ratio: 1 });
   const download = page.waitForEvent("download");
   await csv.click();
   expect((await download).suggestedFilename()).toBe("faultline.csv");
   await menu.click();
   await expect(csv).toBeVisible();
-  await page.getByLabel("Time of the run").click();
+  await page.getByLabel("Elapsed time").click();
   await expect(csv).toBeHidden();
 });
 
@@ -263,4 +263,10 @@ test("What if? states its workload, shows no-fault losses and fits ten rows on a
   await expect(systems.nth(9)).toBeInViewport({ ratio: 1 });
   await page.getByLabel("One key per client").check();
   await expect(lost).toHaveText("0", { timeout: 90_000 });
+});
+
+test("a link opens a rehearsal at the act it names, with that act's takeaway", async ({ server, page }) => {
+  await page.goto(`${server.origin}/solo?lesson=taster&act=room-splits).`);
+  await expect(page.getByLabel("Act", { exact: true })).toHaveValue("1", { timeout: 60_000 });
+  await expect(page.getByRole("region", { name: "Takeaway" })).toHaveText(/\w: \w/);
 });

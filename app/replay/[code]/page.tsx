@@ -2,7 +2,7 @@ import type { Metadata } from "next";
 import { tidyCode } from "../../_join/join-url";
 import { ClassEntry } from "../../_replay/replay-entry";
 
-export const metadata: Metadata = { title: "See a class again" };
+export const metadata: Metadata = { title: "Replay a class" };
 
 type Props = { readonly params: Promise<{ readonly code: string }> };
 

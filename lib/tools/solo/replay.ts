@@ -38,14 +38,14 @@ export function openFile(text: string): Result<Opened, string> {
     if (typeof value === "object" && value !== null && "sites" in value && "durationMs" in value) {
       const script = readScript(value);
       if (script.ok) return ok({ is: "scenario", scenario: script.value });
-      return err(`This scenario cannot be played. ${script.error.path}: ${script.error.expected}.`);
+      return err(`This scenario is not valid. ${script.error.path}: ${script.error.expected}.`);
     }
     const run = runOf(value);
     if (run !== null) return ok({ is: "scenario", scenario: run });
   }
   const histories = historiesIn(document.value);
   if (!histories.ok)
-    return err(`This is no trace, report, scenario or Jepsen history: ${histories.error.slice(0, 300)}.`);
+    return err(`This is not a trace, report, scenario or Jepsen history: ${histories.error.slice(0, 300)}.`);
   const { subjects, cutLine } = histories.value;
   const lines = subjects.slice(0, historiesMost).flatMap(({ history, ops, questions }) =>
     questions.map((ask) => {

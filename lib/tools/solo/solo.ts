@@ -83,7 +83,8 @@ function createScore(scenario: Script) {
     /** Writes a deed down, and gives it as it will be read: so whatever was done can be read from a file. */
     write(verb: Verb, nowMs: number): TimedDeed {
       const atMs = nextAside(nowMs, timeline);
-      if (atMs > longestRunMs) throw new Error("This run is at its end. Go back in time to do more.");
+      if (atMs > longestRunMs)
+        throw new Error("This run has reached its time limit. Rewind to try something else.");
       const written = [...timeline, { ...verb, atMs }];
       const read = planFor({ ...endless, timeline: written }).timeline;
       timeline = written;

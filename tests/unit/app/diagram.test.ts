@@ -56,8 +56,8 @@ test("the words of a loss name the city whose write it was, and who led without 
   };
   const nameOf = (id: string) => `${id[0]?.toUpperCase()}${id.slice(1)}`;
   expect(lossWords(loss, true, nameOf)).toEqual([
-    "Lagos’s vote never crossed the cut.",
-    "Then Tokyo led, without it.",
+    "Lagos’s vote never crossed the partition.",
+    "Then Tokyo took over without it.",
   ]);
   expect(lossWords(loss, false, nameOf)[0]).toBe("Only Mumbai had Lagos’s vote.");
 });

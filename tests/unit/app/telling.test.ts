@@ -18,22 +18,24 @@ function told(id: string): readonly string[] {
 test("a story is told by what was done, what people did, and what became of it, each at its moment", () => {
   expect(told("a1-acknowledged-write-lost")).toEqual([
     "Mumbai isolated.",
-    "Alice writes x = A in Mumbai: saved.",
+    "Alice writes x = A in Mumbai: acknowledged.",
     "Mumbai crashed.",
-    "Pune leads now. Before, Mumbai did.",
+    "Pune is the new primary. It took over from Mumbai.",
     "Healed.",
     "Mumbai restarted.",
-    "1 saved write lost. Only Mumbai had Mumbai’s write. Then Pune led, without it.",
-    "In the end everybody has x = nothing.",
+    "1 acknowledged write lost. Only Mumbai had Mumbai’s write. Then Pune took over without it.",
+    "Every site ends with x = nothing.",
   ]);
 });
 
 test("of all promises that break in a story, the one it is about is named, and its end is told where it was seen", () => {
-  expect(told("a5-back-in-time").at(-1)).toBe("Broken here: What you have seen stays seen.");
+  expect(told("a5-back-in-time").at(-1)).toBe(
+    "Guarantee violated: Monotonic reads (reads never go back in time).",
+  );
   expect(told("a9-resurrected")).toContain(
-    "1 saved write lost. The deletion had been forgotten. Whoever had never heard of it brought the old value back.",
+    "1 acknowledged write lost. The tombstone had been discarded. A replica that missed the delete brought the old value back.",
   );
   expect(told("cart-by-rules").at(-1)).toBe(
-    "In the end everybody has cart:7 = count 4, items milk and rice and tea.",
+    "Every site ends with cart:7 = count 4, items milk and rice and tea.",
   );
 });
