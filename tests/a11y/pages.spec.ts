@@ -19,6 +19,7 @@ function overflow(page: Page): Promise<number> {
 const plainPages = [
   "/",
   "/lessons",
+  "/lessons/taster",
   "/docs",
   "/docs/presets",
   "/docs/merging",

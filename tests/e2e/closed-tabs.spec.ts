@@ -103,7 +103,7 @@ test("a primary that closes early is the only one to fail, and projector, phone 
 
 test("the lesson editor hands a step to the students", async ({ page, server }) => {
   await page.goto(`${server.origin}/lessons`);
-  await page.getByRole("link", { name: "Make “Failover, hands on” yours" }).click();
+  await page.getByRole("link", { name: "Edit", exact: true }).click();
   await page.getByRole("button", { name: "dies by hand" }).click();
   await page.getByRole("radio", { name: "The lab", exact: true }).press("Space");
   await expect(page.getByRole("button", { name: "dies", exact: true })).toBeVisible();

@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, type Page, test } from "@playwright/test";
+import { addressOf, topicNames } from "../../app/_docs/topics";
 import { exportTo } from "../../server/pages/export";
 import { serveFiles } from "./file-server";
 
@@ -31,13 +32,33 @@ function strays(page: Page): readonly string[] {
   return found;
 }
 
+test("every exported page has the navigation bar and no dead link", async ({ page }) => {
+  const links = new Set<string>();
+  for (const path of ["", "/solo", "/merge", "/replay", "/news", ...topicNames.map(addressOf)]) {
+    await page.goto(new URL(`.${path}/index.html`, root).href);
+    await expect(page.getByRole("navigation", { name: "Main" }), path).toBeVisible();
+    const found = await page.evaluate(() =>
+      [...document.links]
+        .filter(({ host }) => host === location.host)
+        .map(({ origin, pathname }) => origin + pathname),
+    );
+    for (const link of found) links.add(link);
+  }
+  expect(links).toContain(`${root}solo/index.html`);
+  expect(
+    [...links].filter((link) => !link.startsWith(root) || !existsSync(join(folder, link.slice(root.length)))),
+  ).toEqual([]);
+  await page.goto(`${root}docs/presets/index.html#etcd-raft.`);
+  await expect(page.locator("#etcd-raft")).toBeInViewport();
+});
+
 test("below any path of any server one person breaks a cluster, and saves it as a page that works offline", async ({
   page,
   context,
 }) => {
   const stray = strays(page);
   await page.goto(`${root}index.html`);
-  await page.getByRole("link", { name: "Break a cluster alone" }).click();
+  await page.getByRole("link", { name: "Break a cluster in the sandbox" }).click();
   const city = (on: Page, name: string) => on.getByRole("group", { name, exact: true });
   await expect(city(page, "Frankfurt")).toHaveText(/primary/);
   await page.getByRole("button", { name: /^Frankfurt/ }).click();
@@ -59,6 +80,8 @@ test("below any path of any server one person breaks a cluster, and saves it as 
   await context.setOffline(true);
   const alone = await context.newPage();
   await alone.goto(`file://${file}`);
+  await expect(alone.getByRole("main")).toBeVisible();
+  await expect(alone.getByRole("navigation", { name: "Main" })).toHaveCount(0);
   await expect(successor(alone)).toHaveText(leads);
   await expect(city(alone, "Frankfurt")).toHaveText(/dead/);
   await alone.getByRole("button", { name: "What if?" }).click();
@@ -70,7 +93,7 @@ test("an outage opens at its first moment from a file of its own, and its pictur
 }) => {
   const stray = strays(page);
   await page.goto(`${root}index.html`);
-  await page.getByRole("link", { name: "Live through an outage that made the news" }).click();
+  await page.getByRole("link", { name: "Replay a real outage" }).click();
   await page.getByRole("link", { name: /PagerDuty/ }).click();
   await expect(page).toHaveURL(/news\/pagerduty-2013\.html$/);
   await expect(page.getByRole("group", { name: "Dallas", exact: true })).toHaveText(/primary|replica/);

@@ -20,7 +20,7 @@ test("an outage is chosen from the list, waits for an answer, gives it, and is p
 }) => {
   test.setTimeout(300_000);
   await page.goto(server.origin);
-  await page.getByRole("link", { name: "In the news" }).click();
+  await page.getByRole("link", { name: "Real outages" }).click();
   const main = page.getByRole("main");
   await expect(main.getByRole("list").first().getByRole("listitem")).toHaveCount(outages.length);
   await page.getByRole("link", { name: /2018\s*GitHub\s*A 43-second partition/ }).click();

@@ -21,7 +21,8 @@ test("a teacher makes a lesson hers, tries it, plays it with a class, and passes
 }, async ({ browser, page, server }) => {
   test.setTimeout(600_000);
   await page.goto(`${server.origin}/lessons`);
-  await page.getByRole("link", { name: "Make “The leader dies” yours" }).click();
+  await page.getByRole("button", { name: "Two ways to lose a write" }).click();
+  await page.getByRole("link", { name: "Edit", exact: true }).click();
   await expect(page.getByText("Simulated 100 times with bots")).toBeVisible(tried);
   await expect(page.getByText("runs in which votes are lost")).toBeVisible();
   await page.getByRole("button", { name: "Watch a run" }).click();

@@ -13,6 +13,7 @@ test("every page hydrates without errors, policy violations or external requests
   const paths = [
     "/",
     "/lessons",
+    "/lessons/taster",
     "/lesson",
     "/check",
     "/solo",
@@ -89,9 +90,10 @@ test("unknown addresses are answered with 404", async ({ page, server }) => {
     "/index.html",
     "/docs/none",
     "/news/none",
+    "/lessons/none",
   ]) {
     expect((await page.goto(`${server.origin}${path}`))?.status(), path).toBe(404);
-    await expect(page.getByRole("heading", { name: "There is no such page" })).toBeVisible();
+    await expect(page.getByRole("heading", { name: "Page not found" })).toBeVisible();
   }
   for (const path of ["/_next/static/none.css", "/news/none.png", "/_next/image?url=/screen.png&w=64&q=75"])
     expect((await fetch(`${server.origin}${path}`)).status, path).toBe(404);

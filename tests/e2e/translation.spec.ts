@@ -24,8 +24,22 @@ async function openTranslated(context: BrowserContext, url: string): Promise<Pag
 }
 
 const shows = (page: Page, text: string | RegExp) =>
-  expect(page.locator("body")).toContainText(text, { useInnerText: true });
+  expect(page.locator("body")).toContainText(text, { useInnerText: true, timeout: 60_000 });
 const translated = (page: Page, text: string) => page.locator("font font", { hasText: text });
+
+const failover = {
+  id: "failover",
+  title: "A crash",
+  minutes: 5,
+  cluster: { preset: "postgres-async" },
+  task: { do: "vote", ask: "Tea?", by: "route" },
+  traffic: { ratePerSec: 5 },
+  say: { predict: "Get ready.", break: "It crashes.", see: "Wait.", explain: "A replica took over." },
+  break: [{ afterMs: 2000, do: "crash", site: "$leader" }],
+  seeMs: 6000,
+  result: "failover",
+  predict: shortLesson.acts[0]?.predict,
+};
 
 async function next(teacher: Page): Promise<void> {
   await teacher.getByRole("button", { name: /^NEXT/ }).click();
@@ -35,7 +49,8 @@ test("a translated lesson stays live on the projector, the console and a seat", 
   context,
   server,
 }) => {
-  const lab = await createLab(server, { lesson: shortLesson });
+  test.slow();
+  const lab = await createLab(server, { lesson: { ...shortLesson, acts: [...shortLesson.acts, failover] } });
   const projector = await openTranslated(context, `${server.origin}/screen/${lab.code}`);
   const teacher = await openTranslated(context, lab.consoleUrl);
   const seat = await openTranslated(context, lab.seatUrl);
@@ -62,8 +77,16 @@ test("a translated lesson stays live on the projector, the console and a seat", 
   await shows(projector, /\d+ VOTES?/);
   await next(teacher);
   for (const page of [projector, seat]) await shows(page, "ALL COPIES END UP EQUAL.");
+
   await next(teacher);
-  for (const page of [projector, teacher, seat]) await shows(page, "REPORT");
+  await shows(teacher, "GET READY.");
+  await next(teacher);
+  await shows(teacher, "A REPLICA TOOK OVER.");
+  await shows(projector, /\d\.\d\s*S/);
+  await next(teacher);
+  await expect(projector.getByRole("table")).toContainText("POSTGRESQL");
+  for (const page of [teacher, seat])
+    await expect(page.locator("a[href*='/report/'] font").first()).toBeVisible();
 });
 
 test("a translated exercise counts its test runs and leaves the code alone", async ({ context, server }) => {
