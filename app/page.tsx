@@ -36,7 +36,7 @@ export default function FrontPage() {
         <PhoneWorld />
         <section
           aria-labelledby="start"
-          className="px-10 pb-8 max-md:flex-1 max-md:bg-sand max-md:px-6 max-md:pt-3 max-md:pb-4"
+          className="px-10 pb-6 md:pt-[5.2em] max-md:flex-1 max-md:bg-sand max-md:px-6 max-md:pt-3 max-md:pb-4"
         >
           <div className="mb-3.5 flex flex-wrap items-baseline gap-x-4.5 max-md:mb-2">
             <h2 id="start" className="font-strong text-title max-md:w-full">

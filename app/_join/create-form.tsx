@@ -25,7 +25,7 @@ export function CreateForm() {
     <form onSubmit={submit}>
       <PresetField label="System" name={preset} onChange={setPreset} />
       <PresetWords name={preset} />
-      <p className="mt-1 text-note text-muted">You can change it while the lab runs.</p>
+      <p className="mt-1 text-note text-muted">You can change the system while the lab runs.</p>
       <div className="mt-4 grid grid-cols-[minmax(0,1fr)_9rem] gap-3">
         <TextField
           label="Title (optional)"

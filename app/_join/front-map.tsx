@@ -5,7 +5,7 @@ import { WorldMap } from "../_map/world-map";
 
 const north = ["helsinki", "istanbul", "almaty", "beijing"];
 const south = ["nairobi", "singapore"];
-const leads: Readonly<Record<string, string>> = { london: "London is primary", mumbai: "So is Mumbai" };
+const leads: Readonly<Record<string, string>> = { london: "Primary", mumbai: "Also primary" };
 
 const cities = known.flatMap(({ id, city, lat, lon }): MapCity | [] => {
   const label = leads[id];
@@ -19,7 +19,7 @@ const links: readonly MapLink[] = [
 ];
 /** Joining stands above the crack, teaching below it. */
 const sides: readonly MapSide[] = [
-  { name: "North", cities: [...north, "london"], canWrite: true, keeps: { width: 29, height: 22.4 } },
+  { name: "North", cities: [...north, "london"], canWrite: true, keeps: { width: 29, height: 21.6 } },
   { name: "South", cities: [...south, "mumbai"], canWrite: true, keeps: { width: 200, height: 13 } },
 ];
 const room = { top: 4.5, right: 3, bottom: 14.5, left: 30.5 };

@@ -44,7 +44,7 @@ export function JoinForm() {
           spellCheck={false}
           aria-invalid={problem !== null}
           aria-describedby="join-problem"
-          className="h-[4em] min-w-0 scroll-mt-[100dvh] flex-1 bg-surface px-6 font-mono text-says tracking-[0.08em] uppercase outline-none placeholder:font-sans placeholder:tracking-normal placeholder:text-muted placeholder:normal-case max-md:h-15.5 max-md:flex-none"
+          className="h-[3.5em] min-w-0 scroll-mt-[100dvh] flex-1 bg-surface px-6 font-mono text-says tracking-[0.08em] uppercase outline-none placeholder:font-sans placeholder:tracking-normal placeholder:text-muted placeholder:normal-case max-md:h-15.5 max-md:flex-none"
         />
         <button
           type="submit"
@@ -55,7 +55,9 @@ export function JoinForm() {
         </button>
       </div>
       <p id="join-problem" role="alert" className="mt-1.5 min-h-6 text-label">
-        {problem}
+        {problem !== null && (
+          <span className="rounded-md bg-surface box-decoration-clone px-2 py-1">{problem}</span>
+        )}
       </p>
     </form>
   );

@@ -44,7 +44,7 @@ async function writeSite(folder: string, address: string): Promise<void> {
     title: "Sandbox",
     body: pageOf("solo", ` data-first='${JSON.stringify(firstPicture()).replaceAll("'", "&#39;")}'`),
   });
-  write(folder, "replay", { title: "Replay", body: pageOf("replay") });
+  write(folder, "replay", { title: "Replay a run", body: pageOf("replay") });
   write(folder, "merge", { title: "Write your own merge", body: pageOf("merge") });
   await writeNews(folder, address === "" ? "" : `${address.replace(/\/$/, "")}/news/`, pageOf);
   const { home, docs } = await staticPages();
