@@ -34,7 +34,7 @@ test("a class writes its merge on three laptops and a phone, one of them runs ev
   await expect(headline).toHaveText("4 cities are here");
   await command(server, lab, { do: "act", id: "write-your-own-merge" });
   await expect(headline).toHaveText("Why are the eggs back?");
-  await expect(wall.getByText("0 of 4 cities have it")).toBeVisible();
+  await expect(wall.getByText("0 of 4 cities have solved it")).toBeVisible();
 
   await expect(phone.getByRole("figure", { name: "One merge" })).toContainText("eggs");
   const choice = phone.getByRole("radio", { name: /^Everything that neither side removed/ });
@@ -49,7 +49,7 @@ test("a class writes its merge on three laptops and a phone, one of them runs ev
   await expect(writer.getByText("All 200 tests pass.")).toBeVisible(judged);
   await beginner.getByRole("button", { name: "Run tests" }).click();
   await expect(beginner.getByText(/of 200 tests fail/)).toBeVisible(judged);
-  await expect(wall.getByText("2 of 4 cities have it")).toBeVisible();
+  await expect(wall.getByText("2 of 4 cities have solved it")).toBeVisible();
 
   // What was typed and what was chosen do the same with all accidents: to the class it is one function.
   const now = teacher.getByRole("region", { name: "Now" });
@@ -84,16 +84,16 @@ test("a class writes its merge on three laptops and a phone, one of them runs ev
   await command(server, lab, { do: "go" });
   await expect(apart).toHaveText("Explain", { timeout: 60_000 });
   await expect(headline).toHaveText(
-    /^Your merge lost nothing\.\s*Last write wins loses [1-4]\.\s*The CRDT loses nothing\.$/,
+    /^Your merge lost nothing\.\s*Last-write-wins loses [1-4]\.\s*The CRDT loses nothing\.$/,
     { timeout: 30_000 },
   );
 
   await command(server, lab, { do: "skip" });
   await command(server, lab, { do: "skip" });
   await watcher.getByRole("link", { name: "What we broke" }).click();
-  const heading = watcher.getByRole("heading", { name: "What you wrote" });
+  const heading = watcher.getByRole("heading", { name: "Your merge functions" });
   const wrote = watcher.locator("section").filter({ has: heading });
-  await expect(wrote).toContainText("3 cities tried, 2 found one that holds");
+  await expect(wrote).toContainText("3 cities tried, and 2 passed all 200 tests");
   await expect(wrote).toContainText("It ran in every city.");
 });
 
