@@ -116,7 +116,7 @@ function Seconds({ spans }: { readonly spans: readonly Span[] }) {
         <li
           key={words}
           style={{ flexGrow: Math.max(1, ms) }}
-          className={`min-w-max basis-0 border-t-[3.25rem] pt-4 whitespace-nowrap ${tones[i]}`}
+          className={`min-w-max basis-0 border-t-[3.25rem] pt-4 whitespace-nowrap not-last:pr-6 ${tones[i]}`}
         >
           <b className="block font-strong text-[4.125rem] leading-[1.02] tracking-[-0.04em]">
             {(ms / 1000).toFixed(1)} s

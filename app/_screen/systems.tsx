@@ -55,7 +55,7 @@ export function Systems({
                   <th
                     key={name}
                     scope="col"
-                    className="w-60 px-6 pb-3.5 text-right font-medium portrait:w-36 portrait:px-2"
+                    className="w-60 px-6 pb-3.5 text-right font-medium portrait:w-36 portrait:px-2 portrait:text-[1.9rem]"
                   >
                     {name.split(" ").map((word) => (
                       <span key={word} className="block">
@@ -144,7 +144,7 @@ function Row({
       >
         <span className="flex items-baseline py-2">
           <small className="w-15.5 shrink-0 text-[2.5rem] font-medium tracking-normal">{nth}</small>
-          <span className="wrap-anywhere portrait:min-w-80">{name}</span>
+          <span className="wrap-anywhere portrait:min-w-60 portrait:text-[2.25rem]">{name}</span>
         </span>
       </th>
       {cells.map(({ value, text, isLoss }, i) => (

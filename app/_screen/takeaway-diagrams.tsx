@@ -63,7 +63,13 @@ export function PartitionSides({ result }: { readonly result: ClassResult }) {
   return (
     <ul className="flex min-w-0 flex-1 gap-6">
       {sides.map(({ name, sites, canSave }, i) => (
-        <li key={name} className={cx("flex min-w-0 flex-1 flex-col p-7 text-[2.5rem]", sideColours[i])}>
+        <li
+          key={name}
+          className={cx(
+            "flex min-w-0 flex-1 flex-col p-7 text-[2.5rem]",
+            isKnown && !canSave ? "bg-outage text-outage-ink" : sideColours[i],
+          )}
+        >
           <b className="font-strong text-wall-says tracking-[-0.03em]">{name}</b>{" "}
           {counted(sites.length, "city", "cities")}
           {isKnown && (

@@ -140,7 +140,12 @@ function capSentence(result: ActResult): string {
 }
 
 function partitionFigures({ asks }: Act, result: ActResult, loss: Figure): TakeawayFigures["figures"] {
-  const { merged, sides = [] } = result;
+  const { merged, concurrent, sides = [] } = result;
+  if (concurrent !== undefined)
+    return [
+      { value: counted(concurrent.siblings.length, "sibling"), caption: "kept from concurrent writes" },
+      loss,
+    ];
   if (merged !== undefined) return mergeFigures(merged);
   if (asks === "refusedShare") return [failedFigure(result), loss];
   const cost = asks === "staleShare" ? staleFigure(result) : loss;
@@ -188,8 +193,9 @@ function failedFigure({ refused = 0, saved }: ActResult): Figure {
   return { value: `${countOrNo(refused, "write")} failed`, caption: `out of ${refused + saved} attempted` };
 }
 
-function conflictFigure({ conflicts }: ActResult): Figure {
-  return { value: countOrNo(conflicts, "conflict"), caption: "resolved by discarding a write" };
+function conflictFigure({ conflicts, saved }: ActResult): Figure {
+  if (conflicts === 0) return { value: countOrNo(saved, "write"), caption: "acknowledged in this act" };
+  return { value: counted(conflicts, "conflict"), caption: "resolved by discarding a write" };
 }
 
 function caveatOf(result: ClassResult): string | null {

@@ -31,10 +31,7 @@ export function TakeawayScreen({
           >
             {term}
           </h1>
-          <p
-            {...own}
-            className="mt-4 text-[3.5rem] leading-[1.15] tracking-[-0.02em] text-balance text-muted"
-          >
+          <p {...own} className="mt-4 text-[3.5rem] leading-[1.15] tracking-[-0.02em] text-pretty text-muted">
             {text}
           </p>
           <div className="in-turn my-auto pt-10" style={inTurn(1)}>

@@ -84,6 +84,18 @@ test.each<[ActPicture["asks"], Partial<ActResult>, string[]]>([
   expect(summary(result, asks).values).toEqual(values);
 });
 
+test("counts siblings where version vectors detected a conflict", () => {
+  const concurrent: ActResult["concurrent"] = {
+    sites: [lima, "tokyo" as SiteId],
+    ancestor: null,
+    siblings: [
+      { value: 10, vector: [1, 0] },
+      { value: 20, vector: [0, 1] },
+    ],
+  };
+  expect(summary({ sides: sides(false, false), concurrent }).values).toEqual(["2 siblings", "No votes lost"]);
+});
+
 test("has no figures for an act without a result", () => {
   expect(takeawayFigures({ asks: null, result: null })).toBeNull();
 });
