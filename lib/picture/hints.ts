@@ -59,7 +59,7 @@ export function whyAllWait(pod: Copying): string | null {
   const seed = awaitedSeed(pod);
   if (seed === undefined) return null;
   const help = isHere(seed) ? "has lost its data. Restart the missing sites" : "is down. Restart it";
-  return `${waitsFor(seed.city)}, which ${help}, or reset the data.`;
+  return `${waitsFor(seed.city)}, which ${help}, or reset the lab.`;
 }
 
 function aroundHint(

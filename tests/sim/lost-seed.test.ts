@@ -102,7 +102,7 @@ describe.each([
   test("where no disk is left that is said, and the emptied pod takes writes", () => {
     const { said, held } = switched(from, to, sites.flatMap(burn), { isEmptied: true });
     expect(said.get(lookMs)).toMatch(
-      /from Mumbai, which has lost its data\. Restart the missing sites, or reset the data/,
+      /from Mumbai, which has lost its data\. Restart the missing sites, or reset the lab/,
     );
     expect(said.get(writeMs)).toBeNull();
     expect(held).toEqual(["after"]);
