@@ -83,7 +83,7 @@ async function voteUntilSaved(seat: FirefoxPage): Promise<void> {
   const text = () => seat.read("document.body.innerText");
   await expect(async () => {
     await seat.press("Vote");
-    await expect.poll(text).not.toContain("On its way");
+    await expect.poll(text).not.toContain("Sending…");
     expect(await text()).toMatch(/Saved (here|by \w+) in/);
   }).toPass({ timeout: 40_000 });
 }

@@ -90,7 +90,7 @@ test("a class writes its merge on three laptops and a phone, one of them runs ev
 
   await command(server, lab, { do: "skip" });
   await command(server, lab, { do: "skip" });
-  await watcher.getByRole("link", { name: "What we broke" }).click();
+  await watcher.getByRole("link", { name: "Open the report" }).click();
   const heading = watcher.getByRole("heading", { name: "Your merge functions" });
   const wrote = watcher.locator("section").filter({ has: heading });
   await expect(wrote).toContainText("3 cities tried, and 2 passed all 200 tests");
