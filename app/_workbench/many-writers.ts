@@ -16,12 +16,12 @@ const merge = one("How are conflicts resolved?", [
 
 const order = one("How are writes ordered?", [
   ["wall-clock time", { lww: { order: "time" } }],
-  ["timestamp, then deletes, then value (Cassandra)", { lww: { order: "cassandra" } }],
+  ["timestamp, then delete priority, then value (Cassandra)", { lww: { order: "cassandra" } }],
   ["timestamp, then lowest instance id (Redis)", { lww: { order: "redis" } }],
-  ["deletes first, then the later write (Cosmos DB)", { lww: { order: "cosmos" } }],
+  ["delete priority, then recency (Cosmos DB)", { lww: { order: "cosmos" } }],
   ["update count, then timestamp (Couchbase)", { lww: { order: "couchbase" } }],
   ["version, then timestamp, then server (Active Directory)", { lww: { order: "active-directory" } }],
-  ["deletes first, then timestamp (pgactive)", { lww: { order: "pgactive" } }],
+  ["delete priority, then timestamp (pgactive)", { lww: { order: "pgactive" } }],
 ]);
 
 const unit = one("What does a timestamp cover?", [
@@ -114,9 +114,7 @@ const delivery = one("When is a replicated write applied?", [
 export function activeActiveFinePrint({ cluster }: Subject): readonly Sentence[] {
   const { merge, lww } = cluster;
   return [
-    merge === "lww"
-      ? ["Last-write-wins orders writes by ", order, ". Each timestamp covers ", unit, "."]
-      : [],
+    merge === "lww" ? ["The winning write is chosen by ", order, ". Each timestamp covers ", unit, "."] : [],
     merge === "lww-hlc" ? ["Each timestamp covers ", unit, "."] : [],
     merge === "lww-hlc"
       ? [

@@ -1,6 +1,6 @@
 import type { Cluster, ClusterPatch } from "@/lib/protocol/cluster";
+import { primaryTerm } from "@/lib/protocol/primary-term";
 import type { City } from "@/lib/scenario/cities";
-import { primaryTerm } from "@/lib/scenario/primary-term";
 import { count, one, type Phrase, type Sentence, type Subject, time } from "./phrase";
 import { route } from "./shared-phrases";
 
@@ -42,7 +42,7 @@ export function readFrom({ mode, readFrom }: Cluster): Phrase {
   return one("Where are reads served?", [
     ["serve reads", { readFrom: "local" }],
     [`leave reads to the ${primaryTerm(mode)}`, { readFrom: "primary" }],
-    ["serve reads once caught up with the session", { readFrom: "token" }],
+    ["serve reads after catching up with the session", { readFrom: "token" }],
     [`serve reads if at most ${lag} writes behind`, { readFrom: { maxLagOps: lag } }],
     [`serve reads except for ${pin / 1000} s after a client writes`, { readFrom: { pinMs: pin } }],
   ]);
@@ -106,7 +106,7 @@ function fencing({ fencing }: Cluster): Phrase {
   return {
     kind: "several",
     ask: "How is the old primary fenced?",
-    none: "nothing",
+    none: "no fencing",
     joint: " and ",
     chosen: fencing,
     options: [
@@ -165,7 +165,7 @@ export function activePassive(subject: Subject): readonly Sentence[] {
     cluster.failover === "none"
       ? []
       : [
-          " The old primary is fenced by ",
+          cluster.fencing.length === 0 ? " The old primary has " : " The old primary is fenced by ",
           fencing(cluster),
           ". When it rejoins, it ",
           rejoin,

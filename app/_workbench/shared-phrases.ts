@@ -1,5 +1,5 @@
 import type { Cluster } from "@/lib/protocol/cluster";
-import { primaryTerm } from "@/lib/scenario/primary-term";
+import { primaryTerm } from "@/lib/protocol/primary-term";
 import { count, one, type Phrase, type Sentence, time } from "./phrase";
 
 /** How a customer finds its city. */

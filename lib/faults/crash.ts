@@ -2,7 +2,7 @@ import { votersOf } from "../protocol/deciders";
 import { siteCondition } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
 import type { PodPicture } from "../protocol/lab/picture";
-import { primaryTerm } from "../scenario/primary-term";
+import { primaryTerm } from "../protocol/primary-term";
 import { type Fault, type NameOf, withSite } from "./fault";
 
 /** A site's process is killed; its disk is kept, or lost with it. */

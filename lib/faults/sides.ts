@@ -107,7 +107,7 @@ export function afterMend(pod: PodPicture): string {
   );
 }
 
-/** "North can write. South and Lima cannot: nobody leads there." Null where there are no sides. */
+/** "North can write. South and Lima cannot: no primary is reachable." Null where there are no sides. */
 function sidesWords({ sides }: PodPicture): string | null {
   if (sides.length < 2) return null;
   const nameAll = (some: readonly SidePicture[]) => listOf(some.map(({ name: side }) => side));
@@ -129,7 +129,7 @@ function sidesWords({ sides }: PodPicture): string | null {
   ].join(" ");
 }
 
-/** A reason that a side gives of itself, told from outside and in the middle of a sentence. */
+/** Fits a reason into the middle of a sentence. Others may start with a city, which keeps its capital. */
 function toldFrom(why: string): string {
-  return why.replace(/^Nobody (.*) here$/, "nobody $1 there");
+  return why.replace(/^No /, "no ");
 }

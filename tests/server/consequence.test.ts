@@ -20,17 +20,13 @@ const silent = (name: string, why: string) => aSide(name, [], { canWrite: false,
 test("of a cut one is told who can write, and why the others cannot, once for all of them", () => {
   const cut = { do: "isolate", site: mumbai } as const;
   const told = (...sides: SidePicture[]) => consequenceOf(cut, [podOf({ sides })], true);
-  expect(told(silent("The rest", "Nobody leads here"), aSide("Mumbai", [mumbai]))).toBe(
-    "Mumbai can write. The rest cannot: nobody leads there.",
+  expect(told(silent("The rest", "No primary is reachable"), aSide("Mumbai", [mumbai]))).toBe(
+    "Mumbai can write. The rest cannot: no primary is reachable.",
   );
   expect(
-    told(
-      silent("North", "2 of the 5 that decide"),
-      aSide("South", [mumbai]),
-      silent("Lima", "2 of the 5 that decide"),
-    ),
-  ).toBe("South can write. North and Lima cannot: 2 of the 5 that decide.");
-  const served = { leaders: [], why: "Nobody leads here" };
+    told(silent("North", "2 of the 5 voters"), aSide("South", [mumbai]), silent("Lima", "2 of the 5 voters")),
+  ).toBe("South can write. North and Lima cannot: 2 of the 5 voters.");
+  const served = { leaders: [], why: "No primary is reachable" };
   expect(
     told(aSide("The rest", [mumbai]), aSide("Lima", [lima], served), aSide("Lagos", [lagos], served)),
   ).toBe(

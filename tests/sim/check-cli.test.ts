@@ -132,7 +132,7 @@ describe("recorded histories on the command line", () => {
       "an unknown function",
       "u.edn",
       "{:process 0, :type :invoke, :f :frobnicate, :value []}",
-      "u.edn: no known workload has :frobnicate (line 1): registers",
+      "u.edn: no known workload has :frobnicate (line 1): the supported workloads are registers",
     ],
     ["EDN that never ends", "e.edn", "[{:process 0", "e.edn: expected complete EDN"],
   ])(
@@ -162,7 +162,7 @@ describe("recorded histories on the command line", () => {
   test("a file that was cut off is judged as far as it came, and the note stands apart from the verdicts", async () => {
     const { status, stderr, lines } = await check(file("cut.edn", `${edn(1)}${edn(0)}`.slice(0, -9)));
     expect({ status, lines }).toMatchObject({ status: 0, lines: [{ verdict: "holds" }] });
-    expect(stderr).toContain("line 10 is cut off");
+    expect(stderr).toContain("line 10 is truncated");
     // Without its only read it shows nothing, which is not "all well".
     expect(await check(file("cut.edn", edn(0).slice(0, -9)))).toMatchObject({
       status: 3,

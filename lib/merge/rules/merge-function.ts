@@ -49,10 +49,10 @@ export function mergeTwo(
   const type = (a ?? b)?.type;
   if (type === undefined) return ok(null);
   if (a !== null && b !== null && a.type !== b.type)
-    return err({ why: `a ${a.type} and a ${b.type} have met`, line: null });
+    return err({ why: `a ${a.type} cannot be merged with a ${b.type}`, line: null });
   const plain = (typed: TypedValue | null): Json =>
     typed?.type === type ? (typed.value as Json) : empty[type];
-  if (callMerge === null) return err({ why: "nothing here can run it yet", line: null });
+  if (callMerge === null) return err({ why: "the sandbox has not loaded yet", line: null });
   const args = [plain(a), plain(b), plain(before)] as const;
   const output: string[] = [];
   const made = callMerge(program, args, (line) => output.push(line));
@@ -63,17 +63,17 @@ export function mergeTwo(
 
 function typedAs(type: DataType, value: Json): Merged {
   if (jsonBytes(value) > limits.valueBytes) return err({ why: "the result is too large", line: null });
-  const expected = (what: string): Merged => err({ why: `it returns no ${what}`, line: null });
+  const expected = (what: string): Merged => err({ why: `it must return ${what}`, line: null });
   switch (type) {
     case "counter":
-      return Number.isSafeInteger(value) ? ok({ type, value: Number(value) }) : expected("whole number");
+      return Number.isSafeInteger(value) ? ok({ type, value: Number(value) }) : expected("a whole number");
     case "set":
-      return Array.isArray(value) ? ok(setOf(value)) : expected("list");
+      return Array.isArray(value) ? ok(setOf(value)) : expected("a list");
     case "record":
-      if (value === null || typeof value !== "object" || Array.isArray(value)) return expected("object");
+      if (value === null || typeof value !== "object" || Array.isArray(value)) return expected("an object");
       return ok(Object.keys(value).length === 0 ? null : { type, value: value as Record<string, Json> });
     case "text":
-      if (typeof value !== "string") return expected("text");
+      if (typeof value !== "string") return expected("a string");
       return ok(value === "" ? null : { type, value });
     default:
       return ok({ type, value });

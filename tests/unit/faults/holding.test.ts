@@ -66,7 +66,7 @@ test("a run's faults are told with their ends, also where they were mended link 
     ],
   };
   expect(spansOf(script, (site) => site)).toEqual([
-    { words: "mumbai cut off", fromMs: 1000, toMs: 5000 },
+    { words: "mumbai isolated", fromMs: 1000, toMs: 5000 },
     { words: "pune crashed", fromMs: 9000, toMs: 20_000 },
   ]);
 });

@@ -46,7 +46,7 @@ test("[M44] a function that stops leaves the versions side by side and says why;
   for (const site of pod)
     expect(shownBy(site)).toMatchObject({
       value: { siblings: [["tea"], ["milk"]] },
-      fault: "it returns no list",
+      fault: "it must return a list",
     });
   for (const { store } of pod) store.setAppRules(ruleOf(cart));
   for (const site of pod) expect(shownBy(site).value).toEqual(["milk", "tea"]);

@@ -1,4 +1,4 @@
-import type { ClusterMode } from "../protocol/cluster";
+import type { ClusterMode } from "./cluster";
 
 /** The standard name of the site that accepts writes: consensus protocols call it the leader. */
 export function primaryTerm(mode: ClusterMode): "leader" | "primary" {
