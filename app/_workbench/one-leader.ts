@@ -17,15 +17,14 @@ function ack({ cluster, sites }: Subject): Phrase {
     (a, b) => a - b,
   );
   const words = (number: number) => {
-    if (number === 1)
-      return copies === 1 ? "the replica has it (synchronous)" : "one replica has it (synchronous)";
+    if (number === 1) return copies === 1 ? "the replica has it (sync)" : "one replica has it (sync)";
     if (number === copies) return "every replica has it";
     return number === most ? "a majority of replicas have it" : `${number} replicas have it`;
   };
   return one("When is a write acknowledged?", [
     ["the primary has it in memory", { ack: "off" }],
-    ["the primary has it (asynchronous)", { ack: "async" }],
-    ["one replica has it or times out (semi-synchronous)", { ack: "semi" }],
+    ["the primary has it (async)", { ack: "async" }],
+    ["one replica has it or times out (semi-sync)", { ack: "semi" }],
     ...numbers.map((number): [string, ClusterPatch] => [
       words(number),
       {

@@ -160,7 +160,7 @@ test("every site of the console can be operated without a pointer, and the page 
   const crash = page.getByRole("button", { name: "Crash" });
   await crash.focus();
   await page.keyboard.press("Enter");
-  await expect(page.getByRole("status")).toContainText("Frankfurt is down. Mumbai still leads");
+  await expect(page.getByRole("status")).toContainText("Frankfurt is down. Mumbai is still the primary");
   await expect(city).toHaveAccessibleName(/dead/);
   // The same button takes it back, in the same place.
   await expect(crash).toHaveAttribute("aria-pressed", "true");

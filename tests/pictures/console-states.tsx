@@ -72,7 +72,7 @@ const inAct = aLab({
       question: {
         ask: "What will the counter show?",
         answers: ["all votes kept", "half lost", "all lost"],
-        soon: "In a moment we cut the room in two.",
+        soon: "In a moment we partition the network.",
       },
     },
     [
@@ -163,8 +163,8 @@ export const consoleStates: readonly PageState[] = [
         lab={plain}
         deeds={[
           { press: "Details" },
-          { press: "the primary has it (asynchronous)" },
-          { press: "one replica has it (synchronous)" },
+          { press: "the primary has it (async)" },
+          { press: "one replica has it (sync)" },
         ]}
       />
     ),

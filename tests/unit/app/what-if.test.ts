@@ -28,7 +28,7 @@ test("a run is varied by its whole system, or by one answer of the workbench; it
   const confirmed = answers.find(({ ask }) => ask === "When is a write acknowledged?");
   expect(confirmed?.variants.length).toBeGreaterThan(3);
   expect(confirmed?.variants.filter(({ isMine }) => isMine).map(({ name }) => name)).toEqual([
-    "The primary has it (asynchronous)",
+    "The primary has it (async)",
   ]);
 });
 
