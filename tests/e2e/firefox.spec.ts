@@ -54,7 +54,7 @@ test("Firefox: a class is asked, votes, loses its leader with its tab, and votes
   const heading = (seat: FirefoxPage) => seat.read("document.querySelector('h1')?.textContent");
   await command(server, lab, { do: "next" });
   for (const seat of seats) {
-    await expect.poll(() => heading(seat)).toContain("Is every saved vote still there?");
+    await expect.poll(() => heading(seat)).toContain("Does every saved vote survive?");
     await seat.press("A: Yes, saved is saved");
   }
   await expect(page.getByText("of 3 have answered")).toBeVisible();

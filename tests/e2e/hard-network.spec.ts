@@ -37,7 +37,6 @@ test("where WebSocket is forbidden and WebRTC is blocked, a class plays a whole 
   await pressNext(teacher);
   await step("Explain");
   await showTakeaway(teacher);
-  await pressNext(teacher); // The takeaway.
   await pressNext(teacher);
   await expect(teacher.getByRole("list", { name: "Earlier acts" })).toContainText(
     /The primary crashes\s*\d+ lost/,

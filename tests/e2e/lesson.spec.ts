@@ -14,9 +14,9 @@ async function student(browser: Browser, address: string, isPhone: boolean): Pro
 /** What the last act shows on the wall, read from the last row. */
 const acts = [
   { title: "One server", shows: /^Down for 1\d\.\d seconds\.\s*Every saved vote survived\.$/ },
-  { title: "The leader dies", shows: /^Down for .*\d+ saved votes are gone\.$/ },
-  { title: "Copy first", shows: /saved within a second\.\s*Every saved vote survived\.$/ },
-  { title: "The room splits", shows: /votes were cast\.\s*Last-write-wins kept/ },
+  { title: "The primary crashes", shows: /^Down for .*\d+ saved votes are gone\.$/ },
+  { title: "Synchronous replication", shows: /saved within a second\.\s*Every saved vote survived\.$/ },
+  { title: "A network partition", shows: /votes were cast\.\s*Last-write-wins kept/ },
   { title: "The same, with a CRDT", shows: /(\d+) votes were cast\..*The CRDT kept \1\./ },
   { title: "Your own system", shows: /^Only (\w+) could write\.\s*Every saved vote survived\.$/ },
 ];

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { type Browser, expect, type Page } from "@playwright/test";
 import { test } from "./story";
-import { pressNext } from "./tabs";
+import { pressNext, showTakeaway } from "./tabs";
 
 const tried = { timeout: 120_000 };
 const title = "Who leads our café?";
@@ -28,7 +28,7 @@ test("a teacher makes a lesson hers, tries it, plays it with a class, and passes
   await page.getByRole("button", { name: "Watch a run" }).click();
   await page.getByRole("button", { name: "Back to the lesson" }).click(tried);
   await page.getByLabel("Name of the lesson").fill(title);
-  await page.getByRole("button", { name: "The room splits" }).click();
+  await page.getByRole("button", { name: "A network partition" }).click();
   await page.getByRole("button", { name: "Remove this act" }).click();
   await page.getByRole("button", { name: "Pizza on Friday?" }).click();
   await page.getByLabel("Prompt on students’ phones").fill("Tea or coffee?");
@@ -56,7 +56,7 @@ test("a teacher makes a lesson hers, tries it, plays it with a class, and passes
   // Whoever presses Next at once has the bots in the act all the same.
   await pressNext(page);
   const now = page.getByRole("region", { name: "Now" });
-  await expect(now.getByRole("heading")).toHaveText("1 The leader dies", { timeout: 30_000 });
+  await expect(now.getByRole("heading")).toHaveText("1 The primary crashes", { timeout: 30_000 });
   for (const seat of seats) await seat.getByRole("button", { name: "No, some are gone" }).press("Enter");
   await pressNext(page);
   for (const seat of seats) {
@@ -65,6 +65,7 @@ test("a teacher makes a lesson hers, tries it, plays it with a class, and passes
     await seat.getByRole("button", { name: "Vote" }).press("Enter");
   }
   await expect(now.locator("[aria-current=step]")).toHaveText("Explain", { timeout: 120_000 });
+  await showTakeaway(page);
   await pressNext(page);
   await expect(now.getByRole("heading")).toHaveText("The lesson is over");
   const report = page.waitForEvent("popup");

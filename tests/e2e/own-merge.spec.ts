@@ -61,7 +61,7 @@ test("a class writes its merge on three laptops and a phone, one of them runs ev
 
   await showTakeaway(teacher);
   await pressNext(teacher);
-  await expect(now.getByRole("heading")).toHaveText("3 Your merge runs");
+  await expect(now.getByRole("heading")).toHaveText("3 Run your merge");
   await expect(now.getByText("Function now running")).toBeVisible();
   const seats = [phone, writer, beginner, watcher];
   // Whoever taps before the new act's cities are up taps again.

@@ -47,7 +47,6 @@ test("a teacher rehearses an act: bots fill the class, the space bar leads, and 
   await pressNext(page, "PageDown");
   await step("Explain");
   await showTakeaway(page);
-  await pressNext(page); // The takeaway.
   await pressNext(page);
   await expect(page.getByRole("list", { name: "Earlier acts" })).toContainText(
     /The primary crashes\s*\d+ lost/,
