@@ -53,7 +53,7 @@ export function OutageStory({ id }: { readonly id: string }) {
     };
   }, [outage]);
   return (
-    <main className="grid min-h-page bg-canvas text-[clamp(1rem,1.318vw,1.75rem)] lg:h-page lg:grid-cols-[26.1em_minmax(0,1fr)] lg:grid-rows-[auto_minmax(0,1fr)_auto]">
+    <main className="grid min-h-page bg-canvas text-[clamp(1rem,1.318vw,1.75rem)] lg:h-page lg:grid-cols-[34em_minmax(0,1fr)] lg:grid-rows-[auto_minmax(0,1fr)_auto]">
       <Opening outage={outage} isShort={told.incident !== undefined} />
       {desk === null ? (
         <div className="max-lg:h-[38dvh] lg:row-span-2" />
