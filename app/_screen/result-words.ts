@@ -1,5 +1,6 @@
 import { ownAnswer } from "@/lib/lesson/answers";
 import { type ActPicture, type ActResult, ledAfterMs, type TimedFailover } from "@/lib/protocol/lab/lesson";
+import { sideInside } from "@/lib/protocol/words";
 import type { NameOf } from "../_site/names";
 import { failoverHeadline, listed, secondsWords } from "./words";
 
@@ -73,7 +74,9 @@ export function failoverTime({ tookMs }: TimedFailover): string {
 function sidesWords(sides: NonNullable<ActResult["sides"]>): string {
   const saving = sides.filter(({ canSave }) => canSave).map(({ name }) => name);
   if (saving.length === sides.length) return `${sides.length === 2 ? "Both" : "All"} sides could write.`;
-  return saving.length === 0 ? "Neither side could write." : `Only ${listed(saving)} could write.`;
+  return saving.length === 0
+    ? "Neither side could write."
+    : `Only ${listed(saving.map(sideInside))} could write.`;
 }
 
 function oldWords({ staleReads, reads = 0 }: ActResult): string {

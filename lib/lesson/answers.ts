@@ -47,6 +47,8 @@ export const yearlyMs = 315_000;
 const aYear = ({ downMs }: ActResult) =>
   downMs < 1 ? null : `Five nines allow that ${times(Math.floor(yearlyMs / downMs))} a year.`;
 const price = ({ lostWrites }: ActResult) => `The ${lostWrites > 0 ? "older" : "newer"} price wins.`;
+const twoPrimaries = ({ sides = [], leaderChanges = 0 }: ActResult) =>
+  leaderChanges > 0 && sides.filter(({ canSave }) => canSave).length > 1 ? "Two primaries at once." : null;
 const tent = ({ lostWrites }: ActResult) => (lostWrites > 0 ? "The tent is back." : "The tent stays out.");
 
 /** What acts with a question of their own came to, in the words of that question; by the act's id. */
@@ -57,6 +59,7 @@ const answers: Readonly<Record<string, (result: ActResult) => string | null>> = 
   "clocks-that-learn": price,
   "the-tent-is-back": tent,
   "the-tent-stays-out": tent,
+  "no-fencing": twoPrimaries,
 };
 
 /** Null where the common figures of a result answer what was asked. */

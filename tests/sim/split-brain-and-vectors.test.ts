@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { must } from "../../lib/kernel/assert";
-import { promisedAnswers } from "../../lib/lesson/answers";
+import { ownAnswer, promisedAnswers } from "../../lib/lesson/answers";
 import { lessonNamed } from "../../lib/lesson/bundled/all";
 import type { Lesson } from "../../lib/lesson/schema";
 import { valuesIn } from "../../lib/protocol/siblings";
@@ -22,9 +22,12 @@ function play(lesson: Lesson, index: number, students: number) {
 
 describe.each([2, 3, 12, 40])("with %i students", (students) => {
   test("a lease limits the writes lost to split brain, and synchronous replication loses none", () => {
-    const lostIn = (index: number) => play(splitBrain, index, students).result.lostWrites;
-    expect(lostIn(0)).toBeGreaterThan(2 * lostIn(1));
-    expect(lostIn(2)).toBe(0);
+    const unfenced = play(splitBrain, 0, students).result;
+    const fenced = play(splitBrain, 1, students).result;
+    expect(ownAnswer("no-fencing", unfenced)).toBe("Two primaries at once.");
+    expect(ownAnswer("no-fencing", fenced)).toBeNull();
+    expect(unfenced.lostWrites).toBeGreaterThan(2 * fenced.lostWrites);
+    expect(play(splitBrain, 2, students).result.lostWrites).toBe(0);
   });
 
   test("version vectors replace the old price and keep both concurrent prices at every site", () => {

@@ -56,7 +56,7 @@ const lease: ActInput = {
     predict:
       "Now the primary needs a three-second lease from the coordinator. Nobody else is promoted until that lease has expired.",
     break: "The same partition. The primary can no longer renew its lease. Keep voting.",
-    see: "Count the primaries again. What does the old one do with your votes?",
+    see: "The old primary’s lease runs out. What happens to the votes on its side?",
     explain:
       "That is fencing: the old primary stopped before the new one started. But what it accepted in its last seconds was still lost.",
   },
@@ -88,7 +88,8 @@ const leaseAndSync: ActInput = {
   say: {
     predict:
       "Now three cities hold the data. We keep the lease and add synchronous replication: a replica must confirm each vote.",
-    break: "The primary is cut off from both replicas and the coordinator. Keep voting, and note which of your votes say “saved”.",
+    break:
+      "The primary is cut off from both replicas and the coordinator. Keep voting, and note which of your votes say “saved”.",
     see: "Did the old primary acknowledge any votes after it was cut off?",
     explain:
       "Fencing prevents two primaries, and synchronous replication prevents lost writes. The cut-off side pays with downtime.",
