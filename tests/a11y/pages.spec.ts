@@ -76,7 +76,7 @@ test("seat, console and screen at work have no faults", async ({ context }) => {
   await expect(console.getByRole("group", { name: "Mumbai" })).toContainText("Mumbai, primary, epoch 1");
   expect(await faultsOf(console)).toEqual([]);
   await console.getByRole("button", { name: /^Mumbai, primary/ }).click();
-  await expect(console.getByRole("region", { name: "What to do to Mumbai" })).toBeVisible();
+  await expect(console.getByRole("region", { name: "Faults for Mumbai" })).toBeVisible();
   expect(await faultsOf(console)).toEqual([]);
   for (const section of ["Cities", "Network", "Traffic", "Timeline", "This lab", "Cluster"]) {
     await openSection(console, section);

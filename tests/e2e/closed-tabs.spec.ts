@@ -104,9 +104,9 @@ test("a primary that closes early is the only one to fail, and projector, phone 
 test("the lesson editor hands a step to the students", async ({ page, server }) => {
   await page.goto(`${server.origin}/lessons`);
   await page.getByRole("link", { name: "Edit", exact: true }).click();
-  await page.getByRole("button", { name: "dies by hand" }).click();
+  await page.getByRole("button", { name: "crashes by hand" }).click();
   await page.getByRole("radio", { name: "The lab", exact: true }).press("Space");
-  await expect(page.getByRole("button", { name: "dies", exact: true })).toBeVisible();
+  await expect(page.getByRole("button", { name: "crashes", exact: true })).toBeVisible();
   await page.getByRole("radio", { name: "The students, by hand" }).press("Space");
   await expect(page.getByLabel("The lab does it for them after")).toHaveValue("20");
 });
