@@ -47,7 +47,7 @@ const verbs: Record<
     make: (key, d) => ({ f: "add", key, value: parseValue(d.value) }),
   },
   remove: {
-    text: "remove: remove from a set",
+    text: "remove: take from a set",
     fields: ["value"],
     make: (key, d) => ({ f: "remove", key, value: parseValue(d.value) }),
   },
@@ -99,7 +99,7 @@ export function OperationForm({
   return (
     <form
       onSubmit={submit}
-      className="grid grid-cols-2 gap-3 sm:grid-cols-[16rem_minmax(5rem,8rem)_minmax(0,1fr)_auto]"
+      className="grid grid-cols-2 gap-3 sm:grid-cols-[14rem_minmax(5rem,8rem)_minmax(0,1fr)_auto]"
     >
       <SelectField
         label="Operation"

@@ -135,11 +135,12 @@ function heardOf(
   }
 }
 
-/** What a saved write is called in a sentence about it: "“Torches”", "Seat 12", "It". */
+/** What a saved write is called in a sentence about it: "“Torches”", "Seat 12", "Your vote". */
 export function nameOfWrite(op: Operation, task: ActTask | null): string {
   const deed = deedOf(op, task);
   if (deed?.is === "seat") return `Seat ${deed.name}`;
-  return deed?.is === "line" || deed?.is === "in" ? `“${shortened(deed.name)}”` : "It";
+  if (deed?.is === "line" || deed?.is === "in") return `“${shortened(deed.name)}”`;
+  return op.f === "increment" ? "Your vote" : "Your write";
 }
 
 /** A customer's request is refused by the city that serves it, or fails because it was routed to one that is gone. */

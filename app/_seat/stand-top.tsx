@@ -72,7 +72,7 @@ export function StandTop({
               <SiteMark state="primary" />
             </svg>
           )}
-          <Headline size="huge" className="mt-[min(1.625rem,2.6dvh)]">
+          <Headline className="mt-[min(1.625rem,2.6dvh)]">
             {standing.alone ? "You are the server." : `You are the ${primary}.`}
           </Headline>
           <Say className="text-[1.3125rem]">
