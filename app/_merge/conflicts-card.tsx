@@ -7,7 +7,7 @@ import { rulesAbout, ruleWords } from "@/lib/merge/rules/app";
 import { ruleFacts } from "@/lib/merge/rules/facts";
 import type { Cluster, MergeRule } from "@/lib/protocol/cluster";
 import type { Seat } from "@/lib/session/view-model";
-import { WithTerms } from "../_glossary/term";
+import { LazyTerms } from "../_glossary/lazy-terms";
 import { shortValue } from "../_kit/format";
 import { Section } from "../_kit/section";
 import { inWords } from "../_site/in-words";
@@ -49,7 +49,7 @@ export function ConflictsCard({
       title={keepsAll ? "Conflicts to resolve" : "Conflicts"}
       aside={
         <p className="text-caption text-muted">
-          <WithTerms text={ruleFacts[merge].name} />
+          <LazyTerms text={ruleFacts[merge].name} />
         </p>
       }
     >

@@ -4,4 +4,3 @@
 export { CustomerDetails } from "./details/customer-details";
 export { Details } from "./details/details";
 export { LostScene, MissedActScene } from "./lost/lost-scene";
-export { TakeawayScene } from "./takeaway-scene";

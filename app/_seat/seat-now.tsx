@@ -20,7 +20,7 @@ import { usePreload } from "./use-preload";
 /** Nothing can be lost before the first write is saved, and a phone should get there soon. */
 const LostScene = later(async () => (await import("./preloaded-views")).LostScene);
 const MissedActScene = later(async () => (await import("./preloaded-views")).MissedActScene);
-const TakeawayScene = later(async () => (await import("./preloaded-views")).TakeawayScene);
+const TakeawayScene = later(async () => (await import("./takeaway-scene")).TakeawayScene);
 /** Only a class that writes a merge loads what tries one. */
 const MergeScene = later(async () => (await import("./merge-scene")).MergeScene);
 
@@ -48,6 +48,7 @@ export function SeatNow({
   const losses = unseenLosses(view, seen);
   const hide = () => see(losses.map(({ op }) => op));
   usePreload(LostScene);
+  usePreload(TakeawayScene, view.act?.step === "explain");
 
   switch (scene) {
     case "close-tab":

@@ -4,9 +4,10 @@ import { useEffect } from "react";
 const preloadAfterMs = 2_000;
 
 /** Fetches a lazy component soon after the seat has joined, so that it still opens once the phone is offline. */
-export function usePreload({ preload }: { readonly preload: () => void }): void {
+export function usePreload({ preload }: { readonly preload: () => void }, isNeeded = true): void {
   useEffect(() => {
+    if (!isNeeded) return;
     const timer = setTimeout(preload, preloadAfterMs);
     return () => clearTimeout(timer);
-  }, [preload]);
+  }, [preload, isNeeded]);
 }

@@ -3,7 +3,7 @@ import { ruleFacts } from "@/lib/merge/rules/facts";
 import type { SeatPod } from "@/lib/protocol/lab/seat-picture";
 import { voiceOf } from "@/lib/scenario/presets/voices";
 import type { RunningSeat } from "@/lib/session/view-model";
-import { WithTerms } from "../../_glossary/term";
+import { LazyTerms } from "../../_glossary/lazy-terms";
 import { later } from "../../_kit/later";
 import type { SiteState } from "../../_site/site-state";
 import { Me } from "../me";
@@ -38,7 +38,7 @@ export function DetailsHead({
 export function DetailsTitle({ children }: { readonly children: string }) {
   return (
     <h1 className="mt-3 text-[min(1.875rem,7.6vw)] leading-tight font-[650] tracking-[-0.04em] wide:text-[2.875rem] wide:tracking-[-0.045em]">
-      <WithTerms text={children} />
+      <LazyTerms text={children} />
     </h1>
   );
 }
@@ -71,7 +71,7 @@ export function ClusterLine({ pod }: { readonly pod: SeatPod }) {
   return (
     <p className="py-4 text-words wide:py-0">
       {pod.preset === null ? (
-        <WithTerms text={`This cluster uses custom settings: ${settingWords(pod)}.`} />
+        <LazyTerms text={`This cluster uses custom settings: ${settingWords(pod)}.`} />
       ) : (
         <>
           This cluster models{" "}

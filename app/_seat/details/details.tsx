@@ -4,7 +4,7 @@ import { useState } from "react";
 import type { Cluster, MergeRule } from "@/lib/protocol/cluster";
 import { isLearner } from "@/lib/protocol/deciders";
 import type { Seat, SiteSeat } from "@/lib/session/view-model";
-import { WithTerms } from "../../_glossary/term";
+import { LazyTerms } from "../../_glossary/lazy-terms";
 import { Button } from "../../_kit/button";
 import { Choice } from "../../_kit/choice";
 import { download } from "../../_kit/download";
@@ -118,12 +118,12 @@ function Notices({ seat, onRejoin }: { readonly seat: SiteSeat; readonly onRejoi
     <div role="status" className="mt-3 space-y-2 empty:hidden">
       {seat.engine.diverged !== null && (
         <Notice look="wrong" title={`${seat.city} has stopped replicating`}>
-          <WithTerms text={seat.engine.diverged} /> <Rejoin onRejoin={onRejoin} />
+          <LazyTerms text={seat.engine.diverged} /> <Rejoin onRejoin={onRejoin} />
         </Notice>
       )}
       {seat.engine.degraded !== null && seat.engine.role === "primary" && (
         <Notice look="warn" title="Writes are acknowledged without any replica">
-          <WithTerms text={seat.engine.degraded} />
+          <LazyTerms text={seat.engine.degraded} />
         </Notice>
       )}
       {asleep && seat.state === "running" && (

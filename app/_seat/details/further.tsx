@@ -2,7 +2,7 @@
 import type { EngineSnapshot } from "@/lib/engine/types";
 import type { LinkInfo } from "@/lib/net/link";
 import type { Seat, SiteSeat } from "@/lib/session/view-model";
-import { WithTerms } from "../../_glossary/term";
+import { LazyTerms } from "../../_glossary/lazy-terms";
 import { OperationForm } from "../../_keys/operation-form";
 import { OperationLog, OperationResult } from "../../_keys/operation-log";
 import { seconds } from "../../_kit/format";
@@ -11,7 +11,7 @@ import { FoldedSection } from "../../_kit/section";
 import { VersionsKept } from "../../_merge/versions-kept";
 import { SharedPage } from "../../_page/shared-page";
 import { linkWords, viaWords } from "../../_site/in-words";
-import type { NameOf } from "../../_site/names";
+import { type NameOf, primaryTerm } from "../../_site/names";
 
 import { ClusterLine } from "./details-frame";
 
@@ -76,8 +76,9 @@ export function Further({
 /** What an expert asks for: numbers of this city's engine, by their names. */
 function Facts({ view, nameOf }: { readonly view: SiteSeat; readonly nameOf: NameOf }) {
   const { engine, clock } = view;
+  const role = engine.role === "primary" ? primaryTerm(view.podPicture) : engine.role;
   const facts: readonly (readonly [string, string])[] = [
-    ["Role", view.state === "crashed" ? "down" : engine.role],
+    ["Role", view.state === "crashed" ? "down" : role],
     ["Epoch", String(engine.epoch)],
     ["Log position", `${engine.position.epoch}:${engine.position.lsn}`],
     [
@@ -94,14 +95,14 @@ function Facts({ view, nameOf }: { readonly view: SiteSeat; readonly nameOf: Nam
         {facts.map(([name, value]) => (
           <div key={name} className="min-w-0">
             <dt className="text-caption text-muted">
-              <WithTerms text={name} />
+              <LazyTerms text={name} />
             </dt>
             <dd className="truncate font-medium">{value}</dd>
           </div>
         ))}
       </dl>
       <p className="mt-3 text-label">
-        <WithTerms
+        <LazyTerms
           text={
             view.cannotWrite === null
               ? "This city is accepting writes."
@@ -172,7 +173,7 @@ function Monitor({ monitor, nameOf }: { readonly monitor: Beliefs; readonly name
         ))}
       </ul>
       <p className="mt-2 text-caption text-muted">
-        <WithTerms text="Times are since each city’s last heartbeat." />
+        <LazyTerms text="Times are since each city’s last heartbeat." />
         {vote !== null && ` This city last voted for ${nameOf(vote.leader)}, in epoch ${vote.epoch}.`}
         {tilted && " This city’s clock stalled, so it is ignoring its own timeouts for a while."}
       </p>

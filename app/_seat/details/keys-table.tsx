@@ -1,7 +1,7 @@
 "use client";
 import { useMemo, useState } from "react";
 import type { EngineSnapshot, KeyState } from "@/lib/engine/types";
-import { WithTerms } from "../../_glossary/term";
+import { LazyTerms } from "../../_glossary/lazy-terms";
 import { Section } from "../../_kit/section";
 import { siblingsOf } from "../../_merge/siblings";
 import { inWords } from "../../_site/in-words";
@@ -75,7 +75,7 @@ function Value({ state, nameOf }: { readonly state: KeyState; readonly nameOf: N
   return (
     <>
       <span className="font-normal text-muted">
-        <WithTerms text={`${siblings.length} siblings`} />
+        <LazyTerms text={`${siblings.length} siblings`} />
       </span>
       <ul translate="no">
         {siblings.map((value, i) => (

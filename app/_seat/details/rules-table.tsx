@@ -6,7 +6,7 @@ import type { Receipt } from "@/lib/merge/receipts";
 import { ruleFacts } from "@/lib/merge/rules/facts";
 import { type MergeRule, mergeRules } from "@/lib/protocol/cluster";
 import { valuesIn } from "@/lib/protocol/siblings";
-import { WithTerms } from "../../_glossary/term";
+import { LazyTerms } from "../../_glossary/lazy-terms";
 import { cx } from "../../_kit/cx";
 import { Section } from "../../_kit/section";
 import { inWords } from "../../_site/in-words";
@@ -165,7 +165,7 @@ function RuleRow({
         </summary>
         <div className="pb-3 text-note text-muted">
           <p>
-            <WithTerms text={`${ruleFacts[rule].name}. ${ruleFacts[rule].how}`} />{" "}
+            <LazyTerms text={`${ruleFacts[rule].name}. ${ruleFacts[rule].how}`} />{" "}
             {lost.length === 0
               ? "No writes were lost under this rule."
               : `${lost.length} ${lost.length === 1 ? "write was" : "writes were"} silently overwritten.`}

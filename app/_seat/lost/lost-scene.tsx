@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import type { LostWrite, MissedAct } from "@/lib/protocol/lab/seat";
 import type { RunningSeat } from "@/lib/session/view-model";
-import { WithTerms } from "../../_glossary/term";
+import { LazyTerms } from "../../_glossary/lazy-terms";
 import { OwnWords } from "../../_kit/own-words";
 import { counted, unitOfTask } from "../../_screen/words";
 import type { NameOf } from "../../_site/names";
@@ -40,7 +40,7 @@ export function LostScene({
     nameOf,
   });
   const others = losses.filter((loss) => loss !== newest && loss.why.kind === newest.why.kind).length;
-  /** The lesson made this write itself, so the student does not know what "it" would mean. */
+  /** The lesson made this write itself, so it is not the student's own. */
   const watches = view.act?.task.do === "none";
   /** A counter under last write wins: one side's total replaced the other's. */
   const isOneTotal =
@@ -149,9 +149,9 @@ function Receipt({
           <HeardMark look="lost" className="size-7 shrink-0" />
           {title}
         </h2>
-        {picture}
-        <p className="mt-3.5 border-t border-line pt-3.5 text-lg leading-[1.4]">
-          <WithTerms text={children} />
+        <div className="short:mx-auto short:max-w-52">{picture}</div>
+        <p className="mt-3.5 border-t border-line pt-3.5 text-lg short:mt-2 short:pt-2 short:text-base leading-[1.4]">
+          <LazyTerms text={children} />
         </p>
         <svg
           viewBox="0 0 350 22"
