@@ -81,7 +81,7 @@ const lease: ActInput = {
 const leaseAndSync: ActInput = {
   ...primaryCutOff,
   id: "fencing-and-sync",
-  title: "Can we avoid the data loss?",
+  title: "Failover without data loss",
   cluster: { preset: "postgres-sync" },
   // With three sites the primary ends up alone, so its synchronous replica is always on the side that can promote it.
   cities: 3,
@@ -90,7 +90,7 @@ const leaseAndSync: ActInput = {
       "Now three cities hold the data. We keep the lease and add synchronous replication: a replica must confirm each vote.",
     break:
       "The primary is cut off from both replicas and the coordinator. Keep voting, and note which of your votes say “saved”.",
-    see: "Did the old primary acknowledge any votes after it was cut off?",
+    see: "Try voting at the old primary. Can it acknowledge a vote without a replica?",
     explain:
       "Fencing prevents two primaries, and synchronous replication prevents lost writes. The cut-off side pays with downtime.",
   },
