@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useEffect, useRef, useState } from "react";
 import { classResultOf } from "@/lib/lesson/class-result";
 import {
   type ActPicture,
@@ -49,6 +49,7 @@ export function RunOfShow({
   const own = useOwnWords();
   const onJump: Jump = ({ id }) => void lead("", { do: "act", id });
   const present = lesson.isOver ? acts.length : (act?.index ?? -1);
+  const current = useScrollToAct(present);
   const title = act === null ? lesson.name : (acts[act.index]?.title ?? "");
   return (
     <div className="-mx-2 mt-4.5 flex min-h-0 flex-1 flex-col px-2 wrap-anywhere lg:overflow-y-auto">
@@ -56,8 +57,7 @@ export function RunOfShow({
         <ActList acts={acts} from={0} to={present} onJump={onJump} label="Earlier acts" />
       </div>
       <section
-        key={present}
-        ref={scrollToCurrent}
+        ref={current}
         aria-label="Now"
         className={present > 0 ? "-mx-2 px-2 lg:mt-3 lg:border-t-2 lg:border-text lg:pt-4" : ""}
       >
@@ -148,8 +148,12 @@ export function RunOfShow({
 }
 
 /** In a long lesson the list of finished acts would push the current one out of the sidebar. */
-function scrollToCurrent(section: HTMLElement | null): void {
-  section?.scrollIntoView({ block: "nearest" });
+function useScrollToAct(index: number) {
+  const section = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (index >= 0) section.current?.scrollIntoView({ block: "nearest" });
+  }, [index]);
+  return section;
 }
 
 /** Offers to begin an act again that has too few sites, after adding `bots` bots. */
