@@ -66,7 +66,6 @@ test("a teacher makes a lesson hers, tries it, plays it with a class, and passes
   }
   await expect(now.locator("[aria-current=step]")).toHaveText("Explain", { timeout: 120_000 });
   await showTakeaway(page);
-  await showTakeaway(page);
   await pressNext(page);
   await expect(now.getByRole("heading")).toHaveText("The lesson is over");
   const report = page.waitForEvent("popup");

@@ -56,7 +56,7 @@ test("a taken port and a folder that cannot be written are told in words with a 
   await new Promise<void>((resolve) => taken.listen(0, "127.0.0.1", resolve));
   const second = createServer();
   const error = await new Promise((resolve) => second.once("error", resolve).listen(taken.address()));
-  expect(explainStartError(error, config.value)).toMatch(/Port 4000 is taken.* start -- --port 4001/);
+  expect(explainStartError(error, config.value)).toMatch(/Port 4000 is in use.* start -- --port 4001/);
   taken.close();
   const folder = mkdtempSync(join(tmpdir(), "faultline-words-"));
   writeFileSync(join(folder, "file"), "");
