@@ -2,7 +2,6 @@ import type { TimePoint } from "@/lib/history/space-time/lives";
 import { type Loss, lossAt, type Stops } from "@/lib/history/space-time/losses";
 import type { PieceAsked, SpaceTimePiece } from "@/lib/history/space-time/space-time";
 import { unreachable } from "@/lib/kernel/assert";
-import type { Cluster } from "@/lib/protocol/cluster";
 import { seconds } from "../_kit/format";
 import type { NameOf } from "../_site/names";
 
@@ -32,8 +31,6 @@ export type Sort = keyof typeof sorts;
 export type StopsBySort = Readonly<Record<Sort, readonly Stop[]>>;
 
 export type PrimaryNoun = "primary" | "leader";
-export const primaryNoun = ({ mode }: Pick<Cluster, "mode">): PrimaryNoun =>
-  mode === "consensus" ? "leader" : "primary";
 
 /** What a diagram shows before and after what it is about. */
 const aroundMs = 700;

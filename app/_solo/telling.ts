@@ -1,10 +1,11 @@
 import * as z from "zod/mini";
 import type { Stops } from "@/lib/history/space-time/losses";
 import type { Json } from "@/lib/kernel/json";
+import { primaryTerm } from "@/lib/protocol/primary-term";
 import type { Report, ReportOp } from "@/lib/protocol/report";
 import { capital } from "@/lib/protocol/words";
 import type { Script } from "@/lib/tools/solo/scripts";
-import { primaryNoun, stopsBySort } from "../_diagram/stops";
+import { stopsBySort } from "../_diagram/stops";
 import { shortValue } from "../_kit/format";
 import { proofsOf } from "./checks";
 import { deedWords } from "./deed-words";
@@ -36,7 +37,7 @@ export function tellingOf(
     expect.flatMap((each) => ("check" in each && each.verdict === "violated" ? [each.check] : [])),
   );
   const proofs = proofsOf(report).filter(({ check }) => about.has(check));
-  const { losses, ...others } = stopsBySort(stops, proofs, nameOf, primaryNoun(report.config));
+  const { losses, ...others } = stopsBySort(stops, proofs, nameOf, primaryTerm(report.config.mode));
   const lost = losses.map(({ atMs, say }, i) => {
     const count = stops.losses[i]?.count ?? 1;
     return {

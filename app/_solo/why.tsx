@@ -4,17 +4,10 @@ import { useEffect, useMemo, useRef, useState } from "react";
 import type { Loss, Stops } from "@/lib/history/space-time/losses";
 import type { PieceAsked, SpaceTimePiece } from "@/lib/history/space-time/space-time";
 import { everySiteWrites } from "@/lib/protocol/deciders";
+import { primaryTerm } from "@/lib/protocol/primary-term";
 import type { CheckedRun } from "@/lib/tools/solo/recorded-run";
 import { SpaceTimeDiagram } from "../_diagram/space-time-diagram";
-import {
-  primaryNoun,
-  type Sort,
-  type Stop,
-  type StopsBySort,
-  sorts,
-  stopAt,
-  stopsBySort,
-} from "../_diagram/stops";
+import { type Sort, type Stop, type StopsBySort, sorts, stopAt, stopsBySort } from "../_diagram/stops";
 import { clockTime } from "../_kit/format";
 import { Opening } from "../_kit/opening";
 import { useEscape } from "../_kit/use-escape";
@@ -53,7 +46,7 @@ export function Why({
   const [checked, setChecked] = useState<CheckedRun | "asked" | null>(null);
   const [look, setLook] = useState<Look | null>(null);
   const piece = usePiece(run, look?.asked ?? null);
-  const primary = primaryNoun(state.picture.view.cluster);
+  const primary = primaryTerm(state.picture.view.cluster.mode);
   const names = useRef(nameOf);
   names.current = nameOf;
   const stops = useMemo(() => {
