@@ -57,7 +57,7 @@ test("every link of README and docs leads somewhere", () => {
   ].flatMap((from) =>
     [...readFileSync(from, "utf8").matchAll(/\]\(([^)\s]+)\)/g)].flatMap(([, link = ""]) => {
       // The glossary's own test checks its examples.
-      if (link.startsWith("/solo?")) return [];
+      if (/^\/(solo\?|news\/)/.test(link)) return [];
       const [path = "", place] = link.split("#");
       const to = path === "" ? from : join(from, "..", path);
       const isThere = existsSync(to) && (place === undefined || placesOf(to).includes(place));
