@@ -18,10 +18,10 @@ async function textOf(name: string): Promise<string> {
 const why = "The last votes were on the leader’s disk only.";
 
 test("with the result a phone says why the answer that was chosen there is wrong, and nothing of it before", async () => {
-  expect(await textOf("seat-was-wrong")).toContain(`You said “Yes, all of them”. ${why}`);
+  expect(await textOf("seat-was-wrong")).toContain(`You predicted “Yes, all of them”. ${why}`);
   expect(await textOf("seat-was-wrong-and-leads")).toContain(why);
   expect(await textOf("seat-was-right")).toContain("You were right.");
-  expect(await textOf("seat-predict")).not.toMatch(/You said|You were right/);
+  expect(await textOf("seat-predict")).not.toMatch(/You predicted|You were right/);
 });
 
 test("the wall says it of the wrong answer that most have given, and the report of each", async () => {
@@ -33,8 +33,8 @@ test("the wall says it of the wrong answer that most have given, and the report 
 });
 
 test("where a later total replaced another, receipt and report say what would have kept every vote", async () => {
-  expect(await textOf("seat-lost-to-the-other-side")).toContain("With a row per vote none is lost.");
-  expect(await textOf("seat-lost-with-the-leader")).not.toContain("With a row per vote");
+  expect(await textOf("seat-lost-to-the-other-side")).toContain("each vote in its own row");
+  expect(await textOf("seat-lost-with-the-leader")).not.toContain("its own row");
   expect((await textOf("report")).match(/each vote in its own row/g)).toHaveLength(1);
 });
 

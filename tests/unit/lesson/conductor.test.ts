@@ -282,7 +282,7 @@ test("what the teacher says is true when it is said: nothing has broken before t
     next: "Isolate the primary",
   });
   room.tick(5100);
-  expect(says()).toMatchObject({ say: "Break.", next: "Crash the leader" });
+  expect(says()).toMatchObject({ say: "Break.", next: "Crash the primary" });
 });
 
 test("what an earlier round measured does not stand under an act that is played again", () => {

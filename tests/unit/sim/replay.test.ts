@@ -74,7 +74,7 @@ test("a scenario is played, a Jepsen history judged, and a broken file named for
   });
   const broken = writers.trace(run.recording()).split("\n").with(3, '{"site":').join("\n");
   expect(openFile(broken)).toMatchObject({ ok: false, error: expect.stringContaining("line 4: expected") });
-  expect(openFile("Dear diary")).toMatchObject({ ok: false, error: expect.stringContaining("no trace") });
+  expect(openFile("Dear diary")).toMatchObject({ ok: false, error: expect.stringContaining("not a trace") });
 });
 
 test("a report opens the run that it is about, as long as that comes to the same; else it is judged", () => {
