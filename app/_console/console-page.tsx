@@ -6,6 +6,7 @@ import { buttonClass } from "../_kit/button";
 import { MessagePage } from "../_kit/message-page";
 import { LessonLanguage } from "../_kit/own-words";
 import { useStore } from "../_kit/use-store";
+import { LabEnded } from "../_lab/lab-ended";
 import { RefusedPage } from "../_lab/refused-page";
 import { rememberLab } from "../_lab/remembered-labs";
 import { Desk } from "./desk";
@@ -59,22 +60,6 @@ export function ConsolePage({
     default:
       return unreachable(view);
   }
-}
-
-/** After the lab is erased or its time is up. */
-export function LabEnded() {
-  return (
-    <MessagePage
-      title="This lab has ended"
-      actions={
-        <a href="/" className={buttonClass("main", "normal")}>
-          Create another lab
-        </a>
-      }
-    >
-      <p>It has expired or was deleted, and its data is no longer on the server.</p>
-    </MessagePage>
-  );
 }
 
 /** After this long silence is not slowness any more. */

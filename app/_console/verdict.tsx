@@ -4,6 +4,7 @@ import { whyAllWait } from "@/lib/picture/hints";
 import { siteCondition } from "@/lib/protocol/faults";
 import type { LabPicture, PodPicture, SitePicture } from "@/lib/protocol/lab/picture";
 import { riftHeadline } from "../_screen/words";
+import { primaryTerm } from "../_site/names";
 import type { Action } from "./commands";
 
 type VerdictProps = {
@@ -36,9 +37,6 @@ export function Verdict({ lab, pod, server, latest }: VerdictProps) {
     </p>
   );
 }
-
-const primaryTerm = (pod: PodPicture | null) =>
-  pod?.view.cluster.mode === "consensus" ? "leader" : "primary";
 
 function sentence({ lab, pod, server, latest }: VerdictProps): string {
   if (server === "away") return "The lab server is unreachable. Reconnecting…";

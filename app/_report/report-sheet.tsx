@@ -6,11 +6,12 @@ import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { cx } from "../_kit/cx";
 import { OwnWords } from "../_kit/own-words";
 import { Wordmark } from "../_kit/wordmark";
+import { counted } from "../_screen/words";
 import { HeardMark } from "../_seat/heard";
 import { RiftEdge } from "../_seat/side-banner";
 import { ActsTable, Deaths, SystemsTable, Written } from "./tables";
 import { hasTakeaway, Takeaways } from "./takeaways";
-import { closing, counted, isPlayed, ownDeeds, unitOf } from "./words";
+import { closing, isPlayed, ownDeeds, unitOf } from "./words";
 
 /** One sheet, on a screen and on paper: what died, your own city, act by act, the price of each system. */
 export function ReportSheet({

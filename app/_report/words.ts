@@ -2,8 +2,9 @@ import { csvTable } from "@/lib/kernel/csv";
 import { classResultOf } from "@/lib/lesson/class-result";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { resultHeadline } from "../_screen/result-words";
-import { foundLaterMs, listed } from "../_screen/words";
+import { counted, foundLaterMs } from "../_screen/words";
 import type { NameOf } from "../_site/names";
+import { listWords } from "../_site/names";
 
 type Act = ClassReport["acts"][number];
 /** An act that was played. */
@@ -24,8 +25,6 @@ export function ownDeeds(deeds: Deeds, acts: readonly Act[]): Deeds {
 }
 
 /** "1 vote", "4 writes". */
-export const counted = (count: number, unit: string) => `${count} ${unit}${count === 1 ? "" : "s"}`;
-
 /** "4.2 s", "21 s". */
 function downWords(ms: number): string {
   return ms < 10_000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.round(ms / 1000)} s`;
@@ -50,7 +49,7 @@ export function happened(act: Played, nameOf: NameOf): string {
   }
   if (unknownWrites > 0) return `${counted(unknownWrites, unit)} may be lost.`;
   if (merges !== null && merges.crdt === merges.cast && merges.bySide.length > 1)
-    return `${merges.siblings.length > 3 ? `The counts of ${merges.siblings.length} sides` : listed(merges.siblings.map(String))} merged into ${merges.crdt} votes.`;
+    return `${merges.siblings.length > 3 ? `The counts of ${merges.siblings.length} sides` : listWords(merges.siblings.map(String))} merged into ${merges.crdt} votes.`;
   return savedWords(act);
 }
 

@@ -4,10 +4,11 @@ import type { ActPicture, ActResult } from "@/lib/protocol/lab/lesson";
 import type { LabPicture } from "@/lib/protocol/lab/picture";
 import { cx } from "../_kit/cx";
 import { textWidth } from "../_map/names";
+import { listWords } from "../_site/names";
 import { SiteIcon } from "../_site/site-mark";
 import { ShrinkToFit } from "./shrink-to-fit";
 import { ActFoot, fitted, InTurn, inTurn, Wall } from "./wall";
-import { counted, listed } from "./words";
+import { counted } from "./words";
 
 type Merges = NonNullable<ActResult["merges"]>;
 const tones = ["bg-ice-cliff", "bg-sand-vote", "bg-heath-cliff"] as const;
@@ -88,7 +89,7 @@ function crdtWords({ cast, crdt, siblings }: Merges): string {
   if (crdt < cast) return `${cast - crdt} never reached another site.`;
   return siblings.length > maxRows
     ? `${siblings.length} sides add up to ${crdt}.`
-    : `${listed(siblings.map(String))} add up to ${crdt}.`;
+    : `${listWords(siblings.map(String))} add up to ${crdt}.`;
 }
 
 function Kept({ count, of }: { readonly count: number; readonly of: number }) {
@@ -270,7 +271,7 @@ function ownMergeWords(merged: Merged, { of, name, keeps, loses }: RuleWords): s
 /** What is there although one half had taken it out. */
 function backWords({ takenOut = [], ...merged }: Merged, of: RuleWords["of"]): string | null {
   const back = thingsIn(merged[of]).filter((thing) => takenOut.includes(thing));
-  return back.length === 0 ? null : `Removed, but still there: ${listed(back)}.`;
+  return back.length === 0 ? null : `Removed, but still there: ${listWords(back)}.`;
 }
 
 /** The same things in the same places under every rule, so that what one of them lacks is seen at once. */

@@ -2,7 +2,8 @@ import { ownAnswer } from "@/lib/lesson/answers";
 import { type ActPicture, type ActResult, ledAfterMs, type TimedFailover } from "@/lib/protocol/lab/lesson";
 import { sideInside } from "@/lib/protocol/words";
 import type { NameOf } from "../_site/names";
-import { failoverHeadline, listed, secondsWords } from "./words";
+import { listWords } from "../_site/names";
+import { failoverHeadline, secondsWords } from "./words";
 
 type Told = {
   readonly unit: string;
@@ -24,7 +25,7 @@ export function resultHeadline(
   const [cost, kept] = failoverHeadline(result, unit);
   const { fastClock, leaderChanges, sides = [] } = result;
   if (result.concurrent !== undefined) {
-    const values = listed(result.concurrent.siblings.map(({ value }) => String(value)));
+    const values = listWords(result.concurrent.siblings.map(({ value }) => String(value)));
     return [`${values} were concurrent.`, "Both were kept, as siblings."];
   }
   const own = ownAnswer(id, result);
@@ -76,7 +77,7 @@ function sidesWords(sides: NonNullable<ActResult["sides"]>): string {
   if (saving.length === sides.length) return `${sides.length === 2 ? "Both" : "All"} sides could write.`;
   return saving.length === 0
     ? "Neither side could write."
-    : `Only ${listed(saving.map(sideInside))} could write.`;
+    : `Only ${listWords(saving.map(sideInside))} could write.`;
 }
 
 function oldWords({ staleReads, reads = 0 }: ActResult): string {

@@ -2,10 +2,10 @@
 import { useEffect } from "react";
 import { unreachable } from "@/lib/kernel/assert";
 import type { LabClient } from "@/lib/session/view-model";
-import { LabEnded } from "../_console/console-page";
 import { MessagePage } from "../_kit/message-page";
 import { LessonLanguage } from "../_kit/own-words";
 import { useStore } from "../_kit/use-store";
+import { LabEnded } from "../_lab/lab-ended";
 import { RefusedPage } from "../_lab/refused-page";
 import { ScreenView } from "./screen-view";
 

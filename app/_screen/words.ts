@@ -2,6 +2,7 @@ import { isServedAcross } from "@/lib/protocol/deciders";
 import type { ActPicture, ActResult, ActTask } from "@/lib/protocol/lab/lesson";
 import type { LabPicture } from "@/lib/protocol/lab/picture";
 import type { SeatSide } from "@/lib/protocol/lab/seat-picture";
+import { listWords } from "../_site/names";
 
 const small = ["No", "One", "Two", "Three", "Four", "Five"] as const;
 /** "Two leaders", "1 leader": few are a word, many a number. */
@@ -28,7 +29,7 @@ export function unitWithTraffic(lab: LabPicture): string {
 
 /** "Lima is unreachable", "5 cities are unreachable". */
 export function unreachableWords(names: readonly string[]): string {
-  return `${names.length > 2 ? `${names.length} cities` : listed(names)} ${names.length === 1 ? "is" : "are"} unreachable`;
+  return `${names.length > 2 ? `${names.length} cities` : listWords(names)} ${names.length === 1 ? "is" : "are"} unreachable`;
 }
 
 /** Seconds as people read them from the last row: "4.2 seconds", and minutes above one. */
@@ -49,7 +50,7 @@ export function riftHeadline(sides: readonly SeatSide[]): string {
   if (writing.length === 0) return "Nobody can write.";
   if (served.length > 0) {
     const leading = writing.filter((side) => !isServedAcross(side));
-    const names = (some: readonly SeatSide[]) => listed(some.map(({ name }) => name));
+    const names = (some: readonly SeatSide[]) => listWords(some.map(({ name }) => name));
     const isAlone = leading.every(({ cities }) => cities.length === 1);
     return isAlone
       ? `${names(leading)} takes writes. Nothing replicates.`
@@ -57,15 +58,11 @@ export function riftHeadline(sides: readonly SeatSide[]): string {
   }
   if (silent.length > 0) {
     const [one, other] = [writing.map(({ name }) => name), silent.map(({ name }) => name)];
-    return `${listed(one)} can write. ${listed(other)} cannot.`;
+    return `${listWords(one)} can write. ${listWords(other)} cannot.`;
   }
   if (writing.every(({ leaders }) => leaders.length === 1))
     return `${countWord(sides.length)} primaries. ${all} accept writes.`;
   return `${countWord(sides.length)} sides. ${all} accept writes.`;
-}
-
-export function listed(words: readonly string[]): string {
-  return words.length < 2 ? (words[0] ?? "") : `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`;
 }
 
 /** What an act came to, in two sentences. */

@@ -1,6 +1,6 @@
 import type { ButtonHTMLAttributes, ReactNode } from "react";
 import { cx } from "../_kit/cx";
-import { useSettled } from "./past";
+import { useSettled } from "../_kit/use-settled";
 
 const sizes = {
   /** As large as a thumb's reach: the task. It gives way on a small phone, down to 92 px. */

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { cx } from "../_kit/cx";
 import { isTall, useOwnWords } from "../_kit/own-words";
-import { type Tone, toneClasses } from "./standing";
+import { type Tone, toneClasses } from "./tone";
 
 /**
  * One page of a student: what is so above, what to do below, where the thumb is. It fills the window

@@ -1,4 +1,4 @@
-import { type Tone, toneClasses } from "./standing";
+import { type Tone, toneClasses } from "./tone";
 
 /** The edge of the other half, from the left; as wide as any laptop, and stretched beyond. */
 const edge =

@@ -1,0 +1,18 @@
+import { buttonClass } from "../_kit/button";
+import { MessagePage } from "../_kit/message-page";
+
+/** After the lab is erased or its time is up. */
+export function LabEnded() {
+  return (
+    <MessagePage
+      title="This lab has ended"
+      actions={
+        <a href="/" className={buttonClass("main", "normal")}>
+          Create another lab
+        </a>
+      }
+    >
+      <p>It has expired or was deleted, and its data is no longer on the server.</p>
+    </MessagePage>
+  );
+}
