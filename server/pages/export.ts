@@ -118,6 +118,7 @@ function write(
     /href="\/([a-z0-9/-]*)(?:index\.html)?([?#][^"]*)?"/g,
     (_, path: string, place = "") => {
       const to = path.replace(/\/$/, "");
+      if (to.startsWith("news/")) return `href="${toRoot}${to}.html${place}"`;
       return `href="${toRoot}${to}${to === "" ? "" : "/"}index.html${place}"`;
     },
   );
