@@ -63,7 +63,7 @@ function windowOf(session: string): WebKit {
     evaluate,
     click: (text) =>
       expect(async () => {
-        const value = `//button[contains(., "${text}") and not(@disabled or @aria-disabled="true")]`;
+        const value = `//button[contains(., "${text}") and not(ancestor-or-self::*[@disabled] or @aria-disabled="true")]`;
         const element = await post<object>(`${session}/element`, { using: "xpath", value });
         await post(`${session}/element/${Object.values(element)[0]}/click`, {});
       }).toPass({ timeout }),
