@@ -2,7 +2,7 @@ import { splitAtTerms } from "@/lib/glossary/lookup";
 import { bundledLessons } from "@/lib/lesson/bundled/all";
 import { type BundledLesson, lessonGroups } from "@/lib/lesson/bundled/bundled-lesson";
 import { lessonSchema } from "@/lib/lesson/schema";
-import { systemWords } from "@/lib/lesson/system-words";
+import { systemOf } from "./act-system";
 import { wordsOf } from "./search";
 
 function entryOf({ id, card, lesson }: BundledLesson) {
@@ -11,7 +11,7 @@ function entryOf({ id, card, lesson }: BundledLesson) {
     id: act.id,
     title: act.title,
     minutes: act.minutes,
-    system: systemWords(act.cluster, act.runs),
+    system: systemOf(act),
     concept: act.takeaway?.term ?? null,
   }));
   const subjects = [card.title, card.line, ...topics, ...acts.flatMap(({ concept }) => concept ?? [])];

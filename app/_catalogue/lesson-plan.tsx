@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import type { BundledLesson } from "@/lib/lesson/bundled/bundled-lesson";
 import { type Act, lessonSchema } from "@/lib/lesson/schema";
-import { systemWords } from "@/lib/lesson/system-words";
+import { systemOf } from "./act-system";
 import { PrintButton } from "./print-button";
 
 const heading = "mt-7 mb-2 break-after-avoid font-strong text-says tracking-[-0.02em]";
@@ -65,7 +65,7 @@ function ActPlan({ act, number }: { readonly act: Act; readonly number: number }
         <span className="shrink-0 text-base font-normal tracking-normal text-muted">{minutes} min</span>
       </h2>
       <dl>
-        <Step name="System">{systemWords(act.cluster, act.runs)}</Step>
+        <Step name="System">{systemOf(act)}</Step>
         <Step name="Introduce">{say.predict}</Step>
         {predict !== null && (
           <Step name="Predict">
