@@ -11,14 +11,7 @@ export function Mark({ className = "size-[1.35em]" }: { readonly className?: str
 }
 
 /** The product's name with its mark, a link home. */
-export function Wordmark({
-  className = "text-base",
-  name = "Faultline",
-}: {
-  readonly className?: string;
-  /** Where a page goes by a name of its own. */
-  readonly name?: string;
-}) {
+export function Wordmark({ className = "text-base" }: { readonly className?: string }) {
   return (
     <a
       href={isSingleFile ? undefined : pageAt("")}
@@ -26,7 +19,7 @@ export function Wordmark({
       className={`inline-flex items-center gap-2 rounded font-semibold tracking-[-0.02em] ${className}`}
     >
       <Mark />
-      {name}
+      Faultline
     </a>
   );
 }
