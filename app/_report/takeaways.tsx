@@ -1,6 +1,6 @@
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { WithTerms } from "../_glossary/term";
-import { cx } from "../_kit/cx";
+
 import { useOwnWords } from "../_kit/own-words";
 import { takeawayFigures } from "../_screen/takeaway-figures";
 
@@ -47,9 +47,9 @@ function Takeaway({ act, nth }: { readonly act: Act; readonly nth: number }) {
       {summary !== null && (
         <div>
           <p>
-            {summary.figures.map(({ value, caption, term, isLoss }) => (
+            {summary.figures.map(({ value, caption, term }) => (
               <span key={caption}>
-                <b className={cx("font-strong", isLoss && "text-diverged")}>{value}</b>
+                <b className="font-strong">{value}</b>
                 {term === undefined && ` (${caption})`}.{" "}
               </span>
             ))}

@@ -68,7 +68,7 @@ export function TimeBar({
         )}
         <button
           type="button"
-          aria-label={isPlaying ? "Pause" : "Play"}
+          aria-label={isPlaying ? "Pause playback" : "Play"}
           className="flex size-19 items-center justify-center rounded-[1.25rem] bg-text text-canvas max-sm:size-14"
           onClick={() => desk.do(isPlaying ? { do: "pause" } : { do: "play", speed })}
         >

@@ -67,7 +67,7 @@ test("below any path of any server one person breaks a cluster, and saves it as 
   const successor = (on: Page) => on.getByRole("group").filter({ hasText: /^\S+, primary, epoch 2$/ });
   await expect(successor(page)).toHaveCount(1);
   const leads = (await successor(page).textContent()) ?? "";
-  await page.getByRole("button", { name: "Pause" }).click();
+  await page.getByRole("button", { name: "Pause playback" }).click();
   await page.getByText("Save", { exact: true }).click();
   const [saved] = await Promise.all([
     page.waitForEvent("download"),

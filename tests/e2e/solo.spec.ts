@@ -32,7 +32,7 @@ test("one person breaks a cluster, goes back, and sends a link that shows the sa
   const city = (name: string) => page.getByRole("group", { name, exact: true });
   await expect(city("Frankfurt")).toHaveText(/primary/);
   // Time stands still meanwhile: an outage lasts some seconds, however slowly somebody clicks.
-  await page.getByRole("button", { name: "Pause" }).click();
+  await page.getByRole("button", { name: "Pause playback" }).click();
   await page.getByRole("button", { name: /^Frankfurt/ }).click();
   await page.getByRole("button", { name: "Isolate" }).click();
   await page.getByRole("button", { name: "Crash" }).click();
@@ -48,13 +48,13 @@ test("one person breaks a cluster, goes back, and sends a link that shows the sa
   await page.getByRole("button", { name: "Heal everything" }).click();
   await expect(city("Frankfurt")).toHaveText(/replica/);
 
-  await page.getByRole("button", { name: "Pause" }).click();
+  await page.getByRole("button", { name: "Pause playback" }).click();
   await page.getByRole("button", { name: "Copy link" }).click();
   await expect(page).toHaveURL(/#1./);
   const time = (on: typeof page) => on.getByLabel("Elapsed time").textContent();
   const other = await context.newPage();
   await other.goto(page.url());
-  await other.getByRole("button", { name: "Pause" }).click();
+  await other.getByRole("button", { name: "Pause playback" }).click();
   await expect(other.getByRole("group", { name: "Frankfurt", exact: true })).toHaveText(/replica/);
   expect(await time(other)).not.toBe("0:00");
 
