@@ -1,6 +1,6 @@
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { basename, dirname, join, resolve } from "node:path";
+import { basename, dirname, join, posix, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, type Metafile } from "esbuild";
 import { outages } from "../../lib/lesson/outages/all";
@@ -115,12 +115,8 @@ function write(
   const file = join(folder, name, inFolder);
   // Links of the docs begin at the root of a server; here they lead from one file to another.
   const linked = body.replaceAll(
-    /href="\/([a-z0-9/-]*)(?:index\.html)?([?#][^"]*)?"/g,
-    (_, path: string, place = "") => {
-      const to = path.replace(/\/$/, "");
-      if (to.startsWith("news/")) return `href="${toRoot}${to}.html${place}"`;
-      return `href="${toRoot}${to}${to === "" ? "" : "/"}index.html${place}"`;
-    },
+    /href="\/([a-z0-9/.-]*)(?=[?#"])/g,
+    (_, path: string) => `href="${toRoot}${path.endsWith(".html") ? path : posix.join(path, "index.html")}`,
   );
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(
