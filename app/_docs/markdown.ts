@@ -1,5 +1,5 @@
 import { Marked, type Tokens } from "marked";
-import { pageAt } from "../_kit/pages";
+import { outageAt, pageAt } from "../_kit/pages";
 import { addressOf, readDocs, topicNames, topics } from "./topics";
 
 /** A page of the docs as HTML. */
@@ -84,6 +84,7 @@ function addressIn(href: string): string | null {
   const [, file, place = ""] = /^([\w-]+\.md)(#.*)?$/.exec(href) ?? [];
   const topic = topicNames.find((name) => topics[name].file === file);
   if (topic !== undefined) return `${addressOf(topic)}${place}`;
+  if (href.startsWith("/news/")) return outageAt(href.slice("/news/".length));
   if (href.startsWith("/solo?")) return href.replace("/solo", pageAt("solo"));
   return href.startsWith("../") ? null : href;
 }
