@@ -15,12 +15,12 @@ const virtualName =
 /** Host-side adapters of VirtualBox and VMware, which Windows may simply call "Ethernet 2". */
 const virtualMac = /^(0a:00:27|00:50:56:c0):/i;
 
-/** Whether a server that listens on `host` is reached under every address of this machine. */
+/** Whether `host` is a wildcard address, which listens on all interfaces. */
 export function isEverywhere(host: string): boolean {
   return host === "0.0.0.0" || host === "::";
 }
 
-/** This machine's IPv4 addresses, the one a classroom most likely shares first. */
+/** This machine's IPv4 addresses, the likeliest classroom network first. */
 export function lanAddresses(): readonly LanAddress[] {
   const found = Object.entries(networkInterfaces()).flatMap(([name, entries = []]) =>
     entries.flatMap(({ family, internal, address, mac }) =>
@@ -46,7 +46,7 @@ function rankOf({ name, address, mac = "" }: Interface): number {
   return /^(10\.|172\.(1[6-9]|2\d|3[01])\.)/.test(address) ? 1 : 2;
 }
 
-/** Names by which a browser may rightly call this machine, besides its addresses. */
+/** This machine's full and short host names. */
 function ownNames(): readonly string[] {
   const name = hostname().toLowerCase();
   return [name, name.split(".")[0] ?? name];
@@ -59,12 +59,11 @@ export function ownOrigin({ peerUrl, host }: Pick<Config, "peerUrl" | "host">, p
   return `http://${name.includes(":") ? `[${name}]` : name}:${port}`;
 }
 
-/** Whether a server that listens on `host` is reached from this machine alone. */
 export function isLoopbackHost(host: string): boolean {
   return /^(localhost$|127\.|::1$)/.test(host);
 }
 
-/** Where a lab's pages are, as absolute URLs on the host that was asked. */
+/** Absolute URLs of a lab's pages, on the request's host. */
 type LabUrls = {
   readonly seatUrl: string;
   readonly consoleUrl: string;
@@ -86,7 +85,7 @@ export function labUrls(config: Config, by: Asked, code: LabCode, key: string): 
   };
 }
 
-/** Every address a student might use to join, the likeliest first; console and screen choose one for their QR. */
+/** Candidate join URLs, the likeliest first. The console and projector choose one for the QR code. */
 export function joinUrls(config: Config, by: Asked, code: LabCode): readonly string[] {
   return originsOf(config, by).map((origin) => `${origin}/lab/${code}`);
 }
@@ -96,28 +95,28 @@ export function originsOf(config: Config, by: Asked): readonly string[] {
   const asked = originOf(config, by);
   const isLoopback = /^(localhost|127\.|\[::1\])/.test(by.host);
   const { port, protocol } = new URL(asked);
-  // Behind TLS a bare address has no certificate, and the port is the proxy's: it would not open. Nor does one that
-  // the server does not listen on.
+  // Omit LAN addresses behind TLS (no certificate, and the port is the proxy's) or if the server does not listen on
+  // them.
   const machine = protocol === "https:" || !isEverywhere(config.host) ? [] : lanAddresses();
   const lan = machine.map(({ address }) => `http://${address}${port === "" ? "" : `:${port}`}`);
   const listed = config.publicUrl === null ? [] : [config.publicUrl.origin];
   return [...new Set(isLoopback ? [...listed, ...lan, asked] : [asked, ...listed, ...lan])];
 }
 
-/** The public URL says how its host is reached, and a trusted proxy how it was; else it is plain http. */
+/** The request's origin. The scheme comes from `PUBLIC_URL` or a trusted proxy, and defaults to http. */
 export function originOf({ publicUrl }: Pick<Config, "publicUrl">, { host, isSecure }: Asked): string {
   return publicUrl?.host === host ? publicUrl.origin : `${isSecure ? "https" : "http"}://${host}`;
 }
 
-/** Which names this server answers to, and whose pages may talk to it. */
+/** Validates `Host` and `Origin` headers. */
 export type HostPolicy = {
-  /** Whether the `Host` header names this server. A page whose name was rebound to our address fails here. */
+  /** Whether the `Host` header names this server. Defends against DNS rebinding. */
   readonly isOurs: (host: string | undefined) => boolean;
-  /** Whether a request with this `Origin` comes from our own page; none at all is no browser's page. */
+  /** Whether the request is same-origin. A missing `Origin` (a non-browser client) is allowed. */
   readonly isOwnPage: (origin: string | undefined, host: string | undefined) => boolean;
 };
 
-/** Endings that no public DNS can answer for, so nobody on the internet can make them point at us. */
+/** Suffixes that public DNS cannot resolve, so they cannot be used for rebinding. */
 const localEndings = [
   ".localhost",
   ".local",
@@ -129,7 +128,6 @@ const localEndings = [
   ".test",
 ];
 
-/** Creates the policy of the configured names. */
 export function createHostPolicy({ publicUrl, allowedHosts }: Config): HostPolicy {
   const names = new Set([
     ...ownNames(),

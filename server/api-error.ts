@@ -1,6 +1,6 @@
 import type { ApiError, ApiErrorCode } from "../lib/protocol/lab/wire";
 
-/** HTTP status of each error a page can meet. */
+/** HTTP status by error code. */
 export const statusOf: Readonly<Record<ApiErrorCode, number>> = {
   LAB_NOT_FOUND: 404,
   LAB_FULL: 409,
@@ -16,7 +16,7 @@ export const statusOf: Readonly<Record<ApiErrorCode, number>> = {
   UNAVAILABLE: 503,
 };
 
-/** What the person is told and what to do about it; `about` replaces the sentence where more is known. */
+/** Builds a user-facing error. `detail` replaces the default message. */
 export function apiError(code: ApiErrorCode, about?: string): ApiError {
   return { code, message: about ?? sentences[code] };
 }

@@ -5,7 +5,7 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { nextBuild, pageDataPath, root, sourcesMark } from "./place";
 
-/** Everything that the pages are made from. */
+/** Inputs of the page build. */
 const sources = [
   "app",
   "lib",
@@ -40,7 +40,7 @@ export function ensureBuilt(): boolean {
   return true;
 }
 
-/** By content, so that a checkout or a copy with other dates does not build again. */
+/** Hashes contents, so that changed modification times alone do not trigger a rebuild. */
 function digestOfSources(): string {
   const hash = createHash("sha256");
   for (const file of sources.flatMap((name) => filesUnder(join(root, name))).sort()) {

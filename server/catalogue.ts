@@ -23,7 +23,7 @@ export function cityOf(site: SiteId): City {
   return must(byId.get(site), `no city ${site}`);
 }
 
-/** One way between two cities, in ms, as light and cables have it; 0 from a city to itself. */
+/** Geographic one-way latency between two cities, in ms. */
 export function delayMs(from: SiteId, to: SiteId): number {
   return from === to ? 0 : geographicMs(cityOf(from), cityOf(to));
 }
@@ -32,21 +32,21 @@ export function delayMs(from: SiteId, to: SiteId): number {
 export type NewLabPlan = {
   readonly cluster: Cluster;
   readonly sites: readonly SiteId[];
-  /** What the class is led through; null where it is not led. */
+  /** Null for a lab without a lesson. */
   readonly lesson: Lesson | null;
 };
-/** What the creator wished for; a scenario gives the sites and the cluster of the lesson it tells. */
+/** Options for creating a lab. A scenario supplies both the sites and the cluster. */
 type NewLabWish = {
   readonly preset?: string | undefined;
   readonly scenario?: string | undefined;
   readonly sites?: number | undefined;
-  /** A bundled lesson's name, or a whole lesson as somebody wrote it. */
+  /** A bundled lesson's name, or a complete custom lesson. */
   readonly lesson?: unknown;
 };
-/** The lessons that a lab can be made for, by name. */
+/** Looks up a bundled lesson by name. */
 export type LessonNamed = (name: string) => Lesson | null;
 
-/** Plans a new lab; the error says which wish cannot be granted. A preset overrides a scenario's cluster. */
+/** Resolves a creation request, or says which option is invalid. A preset overrides a scenario's cluster. */
 export function planLab(wish: NewLabWish, lessonNamed: LessonNamed = () => null): Result<NewLabPlan, string> {
   const { preset, scenario, sites: count, lesson } = wish;
   if (lesson !== undefined) return forClass(lesson, lessonNamed);
@@ -57,14 +57,16 @@ export function planLab(wish: NewLabWish, lessonNamed: LessonNamed = () => null)
   const { sites } = base.value;
   const others = cities.map(({ id }) => id).filter((id) => !sites.includes(id));
   const wanted = [...sites, ...others].slice(0, count ?? sites.length);
-  // A scenario tells of its own cities in its own order.
+  // A scenario keeps its own cities and their order.
   const chosen =
     scenario === undefined ? byDuty(wanted.map(cityOf), named.value.cluster).map(({ id }) => id) : wanted;
   const unfit = unfitFor(named.value.cluster, chosen);
   return unfit === null ? ok({ ...named.value, sites: chosen }) : err(sentenceOf(unfit));
 }
 
-/** Each act makes its own system of whoever is there; the cities are handed out far from each other. */
+/**
+ * Plans a lab with a lesson. Each act forms its own cluster from the students present; cities are assigned far apart.
+ */
 function forClass(wanted: unknown, lessonNamed: LessonNamed): Result<NewLabPlan, string> {
   const lesson = typeof wanted === "string" ? namedLesson(wanted, lessonNamed) : ownLesson(wanted);
   if (!lesson.ok) return lesson;
@@ -100,7 +102,7 @@ function fromScenario(name: string): Result<NewLabPlan, string> {
   return ok({ cluster, sites: sites.map(({ id }) => id), lesson: null });
 }
 
-/** The cluster of a pod of `sites` after a change while it runs; the error says which axis cannot be so, and why. */
+/** Applies a live configuration change, or says which setting is invalid and why. */
 export function changedCluster(
   patch: ClusterPatch,
   before: Cluster,
@@ -112,7 +114,7 @@ export function changedCluster(
   return unfit === null ? cluster : err(sentenceOf(unfit));
 }
 
-/** A problem in one line: where, and what was expected there. */
+/** Formats a validation problem as `path: expected`. */
 export function sentenceOf({ path, expected }: Problem): string {
   return `${path}: ${expected}`;
 }

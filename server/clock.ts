@@ -1,9 +1,9 @@
 import type { Timing } from "../lib/net/timing";
 
-/** The server's time. `wall` and `mono` advance together, so that a stepped system clock moves neither. */
+/** The server's clock. `wall` and `now` are both monotonic, so a step in the system clock moves neither. */
 export type ServerClock = Timing & { readonly wall: () => number };
 
-/** The real clock of this process. What fails in a timer ends there: `onError` hears of it, nothing else stops. */
+/** Creates the real clock. Exceptions in timer callbacks go to `onError`. */
 export function createServerClock(onError: (error: unknown) => void = rethrow): ServerClock {
   const startedAtWall = Date.now() - performance.now();
   return {

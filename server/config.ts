@@ -51,12 +51,12 @@ const settings = {
 const settingsSchema = z.object(settings);
 type Settings = z.output<typeof settingsSchema>;
 
-/** The server's settings, checked. */
+/** The validated server settings. */
 export type Config = {
   readonly port: number;
   readonly host: string;
   readonly dataDir: string;
-  /** Null where this server is the only one. */
+  /** Null in a single-server deployment. */
   readonly redisUrl: string | null;
   readonly peerUrl: string | null;
   readonly publicUrl: URL | null;
@@ -64,7 +64,7 @@ export type Config = {
   readonly trustProxy: number;
   readonly iceServers: Judged["taken"];
   readonly turn: TurnServer | null;
-  /** What is wrong with some settings without keeping the server from its work, a sentence each. */
+  /** Messages about non-fatal configuration problems. */
   readonly warnings: readonly string[];
   readonly labTtlMs: number;
   readonly labsPerHour: number;
@@ -92,7 +92,7 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): R
   if (values.TURN_URL.length > 0 !== (values.TURN_SECRET !== undefined))
     return err("TURN_URL and TURN_SECRET must be set together.");
   const ice = judgeIceServers("ICE_SERVERS", values.ICE_SERVERS);
-  // Made-up credentials, for the check alone: each seat gets real ones later.
+  // Placeholder credentials for validation. Each seat gets real ones later.
   const proof = { username: "seat", credential: "secret" };
   const turn = judgeIceServers(
     "TURN_URL",
@@ -121,7 +121,7 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): R
   });
 }
 
-/** What a log must not show. */
+/** Whether a setting's value must be kept out of logs. */
 function isSecret(name: string): boolean {
   return /_(KEY|SECRET)$|^REDIS_/.test(name);
 }
@@ -132,7 +132,7 @@ export function settingProblem(name: SettingName, value: string): string | null 
 }
 
 type IceServer = ClaimReply["iceServers"][number];
-/** The servers that browsers take, and a sentence for each that they refuse. */
+/** The valid ICE servers, and a warning for each invalid one. */
 type Judged = { readonly taken: readonly IceServer[]; readonly refused: readonly string[] };
 
 const entrySchema = z.object({
@@ -142,17 +142,17 @@ const entrySchema = z.object({
 });
 
 /**
- * `scheme:host[:port][?transport=…]`, as RFC 7064 and 7065 have it and both Chromium and Firefox read it. Without a host
- * it is that of the page. What only one of them refuses (Firefox any `stuns:`) the tabs leave out themselves.
+ * `scheme:host[:port][?transport=…]` per RFC 7064 and 7065, as both Chromium and Firefox parse it. The host defaults
+ * to the page's. URLs that only one browser rejects (`stuns:` in Firefox) are filtered out in the tab.
  */
 const address =
   /^(stuns?|turns?):(?=[^?])(?:\[[\da-f:.]+\]|[^\s/?#@:[\]]+)?(?::(\d+))?(\?transport=(?:udp|tcp))?$/i;
-/** What a STUN message has room for (RFC 8489, 14.3). */
+/** Maximum STUN username length (RFC 8489, 14.3). */
 const usernameMax = 509;
 
 /**
- * Judges each server by itself: one that a browser refuses would keep it from making any connection at all. `setting`
- * is what they come from.
+ * Filters out invalid ICE servers: a single one would stop a browser from creating any peer connection. `setting`
+ * names the source in warnings.
  */
 export function judgeIceServers(setting: string, entries: readonly unknown[]): Judged {
   const taken: IceServer[] = [];
@@ -175,7 +175,7 @@ export function judgeIceServers(setting: string, entries: readonly unknown[]): J
   return { taken, refused };
 }
 
-/** Why a browser would refuse this server; null where it takes it. */
+/** Why a browser would reject this server, or null. */
 function problemOf(url: string, { username, credential }: Omit<IceServer, "urls">): string | null {
   const scheme = /^\w+(?=:)/.exec(url)?.[0].toLowerCase() ?? "";
   if (!/^(stun|turn)s?$/.test(scheme)) return "the URL must start with stun:, stuns:, turn: or turns:";

@@ -29,23 +29,23 @@ export type LabServer = {
   readonly port: number;
   readonly labs: Labs;
   readonly metrics: Metrics;
-  /** The pages can be served from now on; before, they answer 503 and `/readyz` says so. */
+  /** Installs the page handler. Until then, pages and `/readyz` respond 503. */
   readonly setPages: (handler: PageHandler) => void;
-  /** Stops listening and writes what waits; labs go on where they were at the next start. */
+  /** Stops listening and flushes pending writes. Labs resume at the next start. */
   readonly close: () => Promise<void>;
 };
 
 export type LabServerOptions = {
   readonly config: Config;
   readonly store: LabStore;
-  /** Where it is one of several servers on that store. */
+  /** Set when several servers share the store. */
   readonly join?: Peers["join"];
   readonly dev: boolean;
   readonly version: string;
-  /** `lab` is the one that it happened in, where it was one. */
+  /** `lab` is set if the error belongs to one. */
   readonly onError: (error: unknown, place: string, lab?: LabCode) => void;
   readonly onNews?: LabsOptions["onNews"];
-  /** A test may have lessons of its own. */
+  /** Lets tests supply their own lessons. */
   readonly lessonNamed?: LessonNamed;
 };
 
@@ -55,7 +55,7 @@ export type LabServerOptions = {
  */
 const proxyIdleMs = 150_000;
 
-/** Composes everything and listens. Rejects when the port cannot be had. */
+/** Wires up the server and starts listening. Rejects if the port cannot be bound. */
 export async function startLabServer(options: LabServerOptions): Promise<LabServer> {
   const { config, store, dev, version } = options;
   const metrics = createMetrics();
@@ -72,16 +72,16 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
   const http = new WebServer(door.listener);
   http.isDev = dev;
   if (config.trustProxy > 0 || options.join !== undefined) http.keepAliveTimeout = proxyIdleMs;
-  /** When the door was opened, by the server's clock; null before. */
+  /** When the server began accepting sockets; null during start-up. */
   let openedAt: number | null = null;
   const isOpen = () => openedAt !== null && member?.isLeased() !== false;
   const io = createSocketServer(http, { hosts, metrics, isOpen, isOneOfMany: options.join !== undefined });
-  // The port first: a second server by mistake must fail before it touches the labs of the first.
+  // Bind first, so that a second server started by mistake fails before it touches the labs.
   const port = await listen(http, config);
   const member = await options.join?.({
     ...{ config, port, onError: onError("peers") },
     onLapsed() {
-      // The labs first: otherwise they would record each closing socket as an accident and promote another site.
+      // Drop the labs first, or they would record each closing socket as a fault and promote another site.
       for (const { code } of labs.all()) void labs.drop(code).catch(onError("lab"));
       endConnections(io);
       // Requests that wait for Redis would hang: the client repeats them, and another server answers.

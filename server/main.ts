@@ -38,7 +38,7 @@ async function run(args: readonly string[]): Promise<void> {
   }
 }
 
-/** For a container's health check: whether the server of this machine answers and has its labs open. */
+/** Container health check: whether the local server is ready. */
 async function isReady(): Promise<boolean> {
   return fetch(`http://127.0.0.1:${process.env.PORT || 3000}/readyz`).then(
     ({ ok }) => ok,
@@ -55,7 +55,7 @@ async function serveBuilt(): Promise<void> {
     return;
   }
   const { serve } = await import("./serve");
-  // A build of other sources is another version, whatever the package says.
+  // Append the source digest, so that every distinct build is a distinct version.
   const version = `${packageVersion}+${readFileSync(sourcesMark, "utf8").slice(0, 8)}`;
   await serve({ dev: false, version });
 }

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
-/** The repository, or the package made of it: this file lies one folder down in both, in `server` or in `dist`. */
+/** The repository or package root. This file is one level below it in both (`server` or `dist`). */
 export const root = fileURLToPath(new URL("..", import.meta.url));
 
 const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
@@ -10,10 +10,10 @@ const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
 };
 export const packageVersion = version;
 
-/** Written beside the built pages: the digest of the sources that they were made from. */
+/** File holding the digest of the sources of the current build. */
 export const sourcesMark = join(root, "dist", "sources");
 export const nextBuild = join(root, ".next");
-/** Page content that the build computes: see `app/_server/page-data.ts`. */
+/** Page content computed at build time. */
 export const pageDataPath = join(root, "dist", "page-data.json");
 
 /** The package has no sources. */
@@ -22,7 +22,7 @@ export const isPackage = !existsSync(join(root, "server"));
 /** In PowerShell `npm` is a script that can lose the `--` before flags. `npm.cmd` works in every Windows shell. */
 const npm = process.platform === "win32" ? "npm.cmd" : "npm";
 
-/** How a person starts each thing here, for sentences that tell it. */
+/** How to invoke each command in this installation, for help and error messages. */
 export const commands = isPackage
   ? { start: "faultline", withFlags: "faultline", restore: "faultline restore" }
   : { start: "npm start", withFlags: `${npm} start --`, restore: `${npm} run restore --` };

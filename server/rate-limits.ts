@@ -3,20 +3,20 @@ import { createRecent } from "../lib/history/recent";
 import type { LabCode } from "../lib/protocol/ids";
 
 /**
- * Limits per address. A whole school may share one, so joining is hardly limited, and of guesses only wrong codes,
- * keys and secrets count. An address that runs out of guesses still reaches every lab whose code it has named rightly
- * before, so that one student who guesses locks out nobody.
+ * Per-address rate limits. A whole school may share an address, so the join limit is high and only wrong codes, keys
+ * and secrets count as guesses. An address that is out of guesses keeps access to labs it has already reached, so one
+ * student cannot lock out the class.
  */
 export type RateLimits = {
   readonly mayCreate: (address: string) => Promise<boolean>;
   readonly mayClaim: (address: string) => Promise<boolean>;
-  /** Whether this address may learn whether there is a lab of that code. */
+  /** Whether this address may look up the code. */
   readonly mayAsk: (address: string, code: LabCode | null) => Promise<boolean>;
-  /** This address has named the code of a lab: from now on it may ask for that one whatever else it guesses. */
+  /** Records a correct code, which exempts that lab from the address's guess limit. */
   readonly right: (address: string, code: LabCode) => void;
   /** Counts a wrong code, secret or key. */
   readonly wrong: (address: string) => Promise<void>;
-  /** This seat sent far more than any page does. */
+  /** Records that a seat has flooded the server. */
   readonly flooded: (seat: string) => void;
   /** False for a while after a seat has flooded. */
   readonly mayConnect: (seat: string) => boolean;
@@ -27,7 +27,7 @@ const wrongPerMinute = 60;
 const homesKept = 20_000;
 const floodPauseMs = 15_000;
 
-/** Limits kept in memory: they start afresh with the process. */
+/** Creates in-memory limits, which reset on restart. */
 export function createRateLimits(labsPerHour: number): RateLimits {
   const creations = new RateLimiterMemory({ points: labsPerHour, duration: 3600 });
   const claims = new RateLimiterMemory({ points: claimsPerMinute, duration: 60 });
@@ -60,7 +60,7 @@ function take(limiter: RateLimiterMemory, address: string): Promise<boolean> {
 
 /** A rate limit that allows bursts. */
 export type TokenBucket = {
-  /** Takes `tokens` if there are as many; false leaves the bucket as it is. */
+  /** Takes `tokens` if available. Otherwise takes none and returns false. */
   readonly take: (tokens?: number) => boolean;
 };
 

@@ -6,23 +6,23 @@ export function newSecret(): string {
   return randomBytes(24).toString("base64url");
 }
 
-/** What is stored of a secret. The secrets are random and long, so a plain hash keeps them. */
+/** Secrets are long and random, so an unsalted hash is enough. */
 export function hashSecret(secret: string): string {
   return createHash("sha256").update(secret).digest("hex");
 }
 
-/** Whether a presented secret is the one whose hash is stored; takes equally long either way. */
+/** Compares a secret with a stored hash in constant time. */
 export function matchesHash(secret: string, hash: string): boolean {
   return timingSafeEqual(Buffer.from(hashSecret(secret)), Buffer.from(hash));
 }
 
-/** A lab's code: six characters that nobody can mistake on a projector. */
+/** A lab code: six characters from an alphabet without look-alikes. */
 export function newCode(): LabCode {
   const letters = Array.from({ length: 6 }, () => codeAlphabet.charAt(randomInt(codeAlphabet.length)));
   return letters.join("") as LabCode;
 }
 
-/** A seat's public name. */
+/** A seat's public id. */
 export function newSeatId(): SeatId {
   return randomBytes(8).toString("hex") as SeatId;
 }

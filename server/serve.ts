@@ -9,11 +9,11 @@ import { startStun, stunHost } from "./stun";
 
 type Serving = {
   readonly dev: boolean;
-  /** What is served: the package's number and, once it is built, of which sources. */
+  /** The package version, plus the source digest in a production build. */
   readonly version: string;
 };
 
-/** Starts the server by the settings in the environment, or says why it cannot. */
+/** Starts the server from the environment's settings, or exits with an explanation. */
 export async function serve(serving: Serving): Promise<void> {
   const config = readConfig(process.env);
   if (!config.ok) return fail(config.error, 2);
@@ -31,8 +31,7 @@ async function start(config: Config, { dev, version }: Serving): Promise<void> {
   // Next's own listeners would print errors without the redaction in `createLog`.
   process.removeAllListeners("uncaughtException");
   process.removeAllListeners("unhandledRejection");
-  // Every handler catches its own errors. One that escapes is logged and nothing more: to exit would end a running
-  // class.
+  // Log escaped errors and carry on: exiting would interrupt a running class.
   process.on("uncaughtException", (err) => log.error({ err }, "uncaught exception"));
   process.on("unhandledRejection", (err) => log.error({ err }, "unhandled rejection"));
   const server = await startLabServer({
@@ -44,7 +43,7 @@ async function start(config: Config, { dev, version }: Serving): Promise<void> {
     onNews: (news, lab) => log.info({ lab }, news),
   });
   const stun = await startStun({ port: server.port, host: stunHost(config) }).catch((error: unknown) => {
-    // Without it some pairs go over the relay, which the seats say; the lesson goes on.
+    // Not fatal: without STUN, some pairs fall back to the relay.
     log.warn({ err: error }, "the STUN responder's UDP port is in use");
     return null;
   });
@@ -58,18 +57,15 @@ function fail(why: string, status: number): never {
   process.exit(status);
 }
 
-/**
- * What operators read, a line of JSON each. The command that a Redis refused is left out: it may hold its password, or
- * what a class has written.
- */
+/** Creates the JSON logger. Failed Redis commands are redacted, since they may contain the password or class data. */
 export function createLog(level: Config["logLevel"], to: DestinationStream = pino.destination(2)): Logger {
   return pino({ level, redact: { paths: ["err.command"], remove: true } }, to);
 }
 
-/** Closing takes milliseconds; what hangs longer than this is not waited for. */
+/** Shutdown normally takes milliseconds. After this, the process exits anyway. */
 const closeWithinMs = 5_000;
 
-/** The first signal stops in good order; a second one stops at once. */
+/** The first signal shuts down gracefully. A second exits immediately. */
 export function stopOnSignals(close: () => Promise<unknown>): void {
   let stopping = false;
   const stop = (): void => {
@@ -89,8 +85,8 @@ export function stopOnSignals(close: () => Promise<unknown>): void {
 const orphanCheckMs = 500;
 
 /**
- * `npm start` runs a shell that runs this: a signal to npm ends the shell, which hands nothing on. So under
- * npm the end of the parent is the signal. (`exec` in the script would do, but not on Windows.)
+ * `npm start` runs the server through a shell that does not forward signals, so under npm the parent's exit is
+ * treated as one. Using `exec` in the script would not work on Windows.
  */
 function onOrphaned(stop: () => void): void {
   if (process.env.npm_lifecycle_event === undefined) return;
@@ -103,7 +99,7 @@ function onOrphaned(stop: () => void): void {
   watching.unref();
 }
 
-/** Where this server keeps its labs: a folder of its own, or a Redis with others, whose client is loaded only then. */
+/** Opens the local SQLite store or the shared Redis store. The Redis client is loaded only if needed. */
 export async function openStore({
   redisUrl,
   dataDir,

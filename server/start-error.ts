@@ -4,7 +4,7 @@ import type { Config } from "./config";
 import { commands } from "./place";
 import { copiesIn } from "./store/version";
 
-/** Why the server could not start, in words, and a way out. */
+/** Explains a start-up failure and how to fix it. */
 export function explainStartError(error: unknown, { port, host, dataDir }: Config): string {
   const { code, message } =
     error instanceof Error ? (error as NodeJS.ErrnoException) : { code: "", message: String(error) };
@@ -28,13 +28,13 @@ export function explainStartError(error: unknown, { port, host, dataDir }: Confi
 
 const folderCodes = ["EACCES", "EPERM", "EROFS", "ENOTDIR", "EEXIST", "ENOSPC", "DATA_NEWER", "DATA_GONE"];
 
-/** Whether the data folder is what failed. */
+/** Whether the error comes from the store or its data folder. */
 export function isStoreError(error: unknown): boolean {
   const code = codeOf(error);
   return code.startsWith("SQLITE") || code.startsWith("REDIS") || folderCodes.includes(code);
 }
 
-/** The same for a page, which learns nothing of the server's folders; null where something else failed. */
+/** A storage error message for pages, without server paths. Null for other errors. */
 export function storeTrouble(error: unknown): string | null {
   if (!isStoreError(error)) return null;
   const code = codeOf(error);
@@ -47,7 +47,7 @@ export function storeTrouble(error: unknown): string | null {
   return `The server cannot store anything at the moment (${code}). The server log has the details.`;
 }
 
-/** What is wrong with the data folder, and a way out; the same at the start and in the middle of a lesson. */
+/** Explains a storage error to the operator, with a remedy. */
 export function explainStoreError(error: unknown, dataDir: string): string {
   const code = codeOf(error);
   const message = error instanceof Error ? error.message : String(error);
@@ -74,7 +74,7 @@ export function explainStoreError(error: unknown, dataDir: string): string {
   return `The data folder ${dataDir} cannot be written (${message}). ${elsewhere}`;
 }
 
-/** What this user may not write since it is another's: often root's, who copied or restored it. */
+/** Finds a data file that is unwritable because another user owns it, typically root after a restore. */
 function foreignOwner(dataDir: string): { path: string; owner: number; me: number } | null {
   const me = process.getuid?.();
   if (me === undefined) return null;

@@ -5,9 +5,8 @@ import { parseCommandLine } from "./cli-args";
 import { readConfig } from "./config";
 import { root } from "./place";
 
-// `npm start`: builds what `npm pack` packs, in a process of its own, and runs that. Loaded from the sources the server
-// takes a seventh more processor time, since tsx has every function named as it is made. Neither anything else that is
-// asked for nor a typing error should cost a build.
+// `npm start`: builds the package in a child process and runs it. Running from source costs a seventh more CPU,
+// because tsx names every function as it is created. Other subcommands and invalid arguments skip the build.
 const parsed = parseCommandLine(process.argv.slice(2));
 const isServing =
   parsed.ok && parsed.value.command === "serve" && readConfig({ ...process.env, ...parsed.value.env }).ok;

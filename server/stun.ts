@@ -11,7 +11,7 @@ const xorMappedAddress = 0x0020;
 const headBytes = 20;
 const requestBytesMax = 548;
 
-/** Answers a second for one source (a whole class may share one behind its NAT), and sources remembered. */
+/** Rate limit per source address, which a whole class may share behind NAT. */
 const answersPerSecond = 500;
 const sourcesMax = 4_096;
 
@@ -21,19 +21,19 @@ export type Stun = {
   readonly close: () => Promise<void>;
 };
 
-/** Whether the web server listens for a proxy on its own machine alone: the pages come from here, by other addresses. */
+/** Whether the web server listens only on loopback, for a reverse proxy on the same machine. */
 function isBehindOwnProxy({ trustProxy, redisUrl, host }: Config): boolean {
   return trustProxy > 0 && redisUrl === null && isLoopbackHost(host);
 }
 
-/** Where the lab's STUN responder listens: tabs reach it without a proxy. */
+/** The STUN responder's bind address. Tabs reach it directly, not through the proxy. */
 export function stunHost(config: Config): string {
   return isBehindOwnProxy(config) ? "0.0.0.0" : config.host;
 }
 
 /**
- * What every tab builds direct paths with: the lab's own STUN responder, which is where the pages come from, and what
- * the settings add. Where they may come from a proxy on another machine, the responder is asked by this one's address.
+ * ICE servers for tabs: the built-in STUN responder on the page's host, plus any configured ones. If the proxy may be
+ * on another machine, the responder is also listed under this machine's address.
  */
 export function iceServersOf(config: Config, port: number): ClaimReply["iceServers"] {
   const isElsewhere = config.trustProxy > 0 && !isBehindOwnProxy(config);
@@ -42,23 +42,22 @@ export function iceServersOf(config: Config, port: number): ClaimReply["iceServe
 }
 
 /**
- * Listens for STUN Binding requests (RFC 8489) and tells each sender the address it is seen from,
- * IPv4 or IPv6. Browsers hide a machine's own addresses behind mDNS names that many networks do
- * not carry; this answer gives them one that works. Rejects where the port cannot be had.
+ * Answers STUN Binding requests (RFC 8489) over IPv4 or IPv6. Browsers hide local addresses behind mDNS names, which
+ * many networks do not resolve, so they need a server-reflexive address. Rejects if the port cannot be bound.
  */
 export function startStun(options: { readonly port: number; readonly host: string }): Promise<Stun> {
   const socket = createSocket({ type: isIPv6(options.host) ? "udp6" : "udp4" });
   const allow = createLimiter();
   socket.on("message", (request, from) => {
     const answer = allow(from.address) ? answerTo(request, from) : null;
-    // An answer that cannot be sent is like one lost on the way: the browser asks again.
+    // Ignore send errors: the browser retransmits.
     if (answer !== null) socket.send(answer, from.port, from.address, () => undefined);
   });
   return new Promise((resolve, reject) => {
     socket.once("error", reject);
     socket.bind({ port: options.port, address: options.host }, () => {
       socket.off("error", reject);
-      // Errors of single datagrams (a closed port at the other end) concern nobody else.
+      // Ignore per-datagram errors, such as a closed remote port.
       socket.on("error", () => undefined);
       resolve({ port: socket.address().port, close: () => closed(socket) });
     });
@@ -71,7 +70,7 @@ function closed(socket: Socket): Promise<void> {
   });
 }
 
-/** A count a second and source; the memory of it is bounded, and over the bound nobody new is answered. */
+/** Fixed-window rate limiter per source. To bound memory, new sources are refused once the table is full. */
 function createLimiter(): (address: string) => boolean {
   const counts = new Map<string, number>();
   let second = 0;
@@ -106,7 +105,7 @@ function answerTo(request: Buffer, from: RemoteInfo): Buffer | null {
   return answer;
 }
 
-/** The 4 or 16 bytes of an address; an IPv4 address in IPv6 clothing is IPv4. */
+/** An address as 4 or 16 bytes. IPv4-mapped IPv6 addresses count as IPv4. */
 function addressBytes(address: string): Uint8Array | null {
   const plain = address.replace(/^::ffff:(?=\d+\.)/i, "").replace(/%.*$/, "");
   if (!plain.includes(":")) return fourBytes(plain);

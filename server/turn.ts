@@ -3,12 +3,12 @@ import { createHmac } from "node:crypto";
 /** A TURN server that shares a secret with this one, as coturn does with `use-auth-secret`. */
 export type TurnServer = { readonly urls: readonly string[]; readonly secret: string };
 
-/** A student's tab opens connections throughout a lesson, and is opened anew for the next one. */
+/** Credentials must outlast a lesson, since tabs open connections throughout it. */
 const lastsMs = 24 * 3_600_000;
 
 /**
- * What a browser needs to use it: a name that says until when it counts, and that name signed. The TURN server
- * checks both by itself, so nobody has to keep accounts, and what a student takes home ends within a day.
+ * ICE server entries with time-limited credentials: the username holds the expiry and the password is its HMAC. The
+ * TURN server needs no accounts, and a leaked credential expires within a day.
  */
 export function turnServers(turn: TurnServer | null, seat: string, nowMs: number) {
   if (turn === null) return [];

@@ -3,7 +3,7 @@ import type { Timing } from "../../lib/net/timing";
 import type { SiteCondition } from "../../lib/protocol/faults";
 import { createSiteClock } from "../../lib/runtime/site-clock";
 
-/** The server's time as its thread of bots has it. */
+/** The server's clock, as seen from the bot thread. */
 export type BotTime = Timing & { readonly wallMs: () => number };
 
 /** A reading of the server's clock, with its time on the monotonic clock that all threads share. */
@@ -14,7 +14,7 @@ export function sharedMs(): number {
   return performance.timeOrigin + performance.now();
 }
 
-/** Keeps the server's time in another thread of it. */
+/** Reconstructs the server's clock in a worker thread from one reading. */
 export function createBotTime({ wallMs, atMs }: ClockSight): BotTime {
   return {
     now: () => performance.now(),
@@ -26,7 +26,7 @@ export function createBotTime({ wallMs, atMs }: ClockSight): BotTime {
   };
 }
 
-/** The clocks of one bot's site, with whatever is injected into them. */
+/** A bot site's clock, including injected skew and drift. */
 export function createBotClock(time: BotTime) {
   const startedAt = time.now();
   const clock = createSiteClock(time.wallMs());

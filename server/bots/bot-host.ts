@@ -28,7 +28,7 @@ import { type BotTime, createBotClock } from "./bot-clock";
 /** Without a token the operation belongs to a session of the bot itself. */
 type BotRequest = CustomerRequest & { readonly token?: SessionToken };
 
-/** A bot's site of one pod: it can be crashed and started again, as in a tab. */
+/** Runs a bot's site in one pod. It can be crashed and restarted, as in a tab. */
 export type BotHost = {
   readonly setFaults: (faults: FaultState) => void;
   readonly setPeers: (peers: readonly Peer[]) => void;
@@ -83,7 +83,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
     ...{ faults: () => faults ?? noFaults, peers: () => peers, wipe: disk.wipe, onChange: () => {} },
   });
 
-  /** The same data centre as in a tab, without a shared page, and reached only while it runs. */
+  /** Creates the same site as a tab does, minus the shared page. Its sockets are connected only while it runs. */
   function createSite(incarnation: number, trace: Recorder): BotSite {
     const { index, seed, firstLife } = options;
     const clock = createBotClock(time);
@@ -113,7 +113,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
     };
   }
 
-  /** Null where the connection was lost meanwhile, or nobody answered in time. */
+  /** Asks how many of this site's trace events the server has stored. Null on disconnect or timeout. */
   async function storedEvents(): Promise<number | null> {
     const answer: Promise<unknown> = control.timeout(answerMs).emitWithAck("trace", pod, []);
     return answer.then(Number, () => null);
@@ -130,7 +130,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
         return { atMs: wallMs - options.openedAtMs, errMs: 1, wallMs };
       },
       ship: (...batch) => void (control.connected && control.emit("trace", pod, ...batch, made.stored)),
-      // No batch of a bot's trace is urgent: nobody looks for its votes on the wall.
+      // Bot trace batches are never urgent: nobody is waiting to see a bot's vote on the projector.
       ...{ line: () => null, onEvent: () => {}, onSkipped: () => {} },
     });
     return made;
@@ -168,7 +168,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
     setFaults(next) {
       const isFirst = faults === null;
       faults = next;
-      // Never serves outside of the faults in force.
+      // Start only once the faults are known, so that the site never serves without them.
       if (isFirst) void process.start(options.incarnation).catch(onError);
       else process.running()?.setFaults(next);
     },
@@ -195,13 +195,10 @@ export function createBotHost(options: BotHostOptions): BotHost {
   };
 }
 
-/** The bots of one pod find each other here. */
+/** Frame handlers by peer, for in-thread delivery between the bots of a lab. */
 export type BotHub = Map<string, RelayEvents["onFrame"]>;
 
-/**
- * A bot reaches students by the lab's relay, like any tab without a direct path, and other bots of this thread
- * without the way through the server. The fault layers above see no difference.
- */
+/** Reaches students through the server's relay and other bots in-thread. The fault layer above sees no difference. */
 function relayForBot(options: {
   readonly origin: string;
   readonly auth: () => SocketAuth;
@@ -218,7 +215,7 @@ function relayForBot(options: {
       isIdle: relay.isIdle,
       send(to, lane, frame) {
         if (!hub.has(nameOf(to))) return relay.send(to, lane, frame);
-        // Whoever left meanwhile hears nothing.
+        // Look the peer up again: it may have left in the meantime.
         setImmediate(() => hub.get(nameOf(to))?.(self, frame));
         return true;
       },

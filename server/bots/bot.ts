@@ -10,9 +10,9 @@ import type { Operation, Outcome } from "../../lib/protocol/operation";
 import type { BotTime } from "./bot-clock";
 import { type BotHost, type BotHub, createBotHost } from "./bot-host";
 
-/** A city that the server runs: it connects and speaks as a student's tab does. */
+/** A server-run city. It uses the same sockets and protocol as a student's tab. */
 export type Bot = {
-  /** What the act asks of everybody now; null while it asks nothing. */
+  /** Sets the act's current task; null to idle. */
   readonly setTask: (task: ActTask | null) => void;
   readonly leave: () => void;
 };
@@ -25,7 +25,7 @@ type BotOptions = {
   readonly onError: (error: unknown) => void;
 };
 
-/** Voters are irregular, about one vote a second. */
+/** Bots vote at random intervals, about once a second. */
 const soonestMs = 300;
 const latestMs = 1_700;
 
@@ -98,7 +98,7 @@ export function createBot(options: BotOptions): Bot {
     void run(op, task.by === "route" || host === null).catch(onError);
   }
 
-  /** As a student's vote goes: through the world's router, or in at the own site. */
+  /** Sends an operation as a student would: through the edge router, or directly to the bot's own site. */
   async function run(op: Operation, isRouted: boolean): Promise<unknown> {
     count += 1;
     const session = `${site}.${incarnation}` as SessionId;
@@ -128,7 +128,7 @@ export function createBot(options: BotOptions): Bot {
   };
 }
 
-/** The sites of a pod as a bot knows them: who is there, and whom a fault names. A partition names all. */
+/** The sites a bot knows of: connected peers and those named in a fault. A partition names them all. */
 function sitesIn({ links }: FaultState, peers: readonly SiteId[]): readonly SiteId[] {
   const ends = new Set([...peers, ...links.flatMap(({ from, to }) => [from, to])]);
   return [...ends].filter((end): end is SiteId => !isOutsider(end));

@@ -7,13 +7,10 @@ import type { Claimed } from "../lab/seating";
 import { newSecret } from "../secrets";
 import { type ClockSight, sharedMs } from "./bot-clock";
 
-/** The bots of this server, in a thread of their own. */
+/** Handle to the bot worker thread, which starts on first use. */
 export type Bots = {
   readonly tell: (order: BotOrder) => void;
-  /**
-   * With this secret a bot of this server may run any bot's seat. It is made anew at every start and never leaves the
-   * process.
-   */
+  /** Authenticates any bot seat. Generated at start-up and never leaves the process. */
   readonly secret: string;
   readonly close: () => Promise<void>;
 };
@@ -35,7 +32,8 @@ export function createBots(options: {
     thread = new Worker(new URL("./bots-thread.js", import.meta.url), { workerData, execArgv: [] });
     thread.on("message", options.onError);
     thread.on("error", (error) => {
-      // The thread has died. The next order starts another, and each lab sends its bots again once it misses them.
+      // The thread has died. The next join starts another, and each lab restarts its bots once it notices they are
+      // gone.
       thread = null;
       options.onError(error);
     });
@@ -54,12 +52,12 @@ export function createBots(options: {
   };
 }
 
-/** What the thread of bots needs to begin. */
+/** The bot thread's `workerData`. */
 export type BotsStart = { readonly origin: string; readonly clock: ClockSight };
 
-/** What the server tells the thread of its bots. */
+/** A message from the server to the bot thread. */
 export type BotOrder =
   | { readonly do: "join"; readonly claim: Claimed }
   | { readonly do: "leave"; readonly seat: SeatId }
-  /** What the act of that lab asks of everybody now; null while it asks nothing. */
+  /** The lab's current task; null to idle. */
   | { readonly do: "task"; readonly lab: LabCode; readonly task: ActTask | null };

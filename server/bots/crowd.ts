@@ -7,7 +7,10 @@ import { createBotTime } from "./bot-clock";
 import type { BotHub } from "./bot-host";
 import type { BotOrder, BotsStart } from "./bots";
 
-/** All bots of this server, in their thread. A class may merge with functions of its own at any time. */
+/**
+ * Runs all of the server's bots in the bot thread. Loads the merge sandbox first, since a class may use a custom
+ * merge function at any time.
+ */
 export async function startCrowd(
   ...start: Parameters<typeof createCrowd>
 ): Promise<ReturnType<typeof createCrowd>> {

@@ -6,7 +6,7 @@ COPY . .
 RUN npm ci && npm pack
 
 FROM node:24-bookworm-slim
-# Room for new objects: a school makes much garbage, and each collection of it delays every heartbeat.
+# A larger young generation means fewer garbage collections, each of which delays heartbeats.
 ENV NODE_ENV=production DATA_DIR=/data NODE_OPTIONS=--max-semi-space-size=64
 COPY --from=build /build/faultline-*.tgz /tmp/
 RUN npm install --global /tmp/faultline-*.tgz && npm cache clean --force

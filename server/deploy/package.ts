@@ -13,7 +13,7 @@ const { dependencies } = JSON.parse(readFileSync(join(root, "package.json"), "ut
 };
 const folder = join(root, "dist");
 
-/** The program, and each thread that is started by its file's name. */
+/** The main program, and each worker that is loaded by file name. */
 const entryPoints = [
   "server/main.ts",
   "server/bots/bots-thread.js",
@@ -21,7 +21,7 @@ const entryPoints = [
   "server/store/sqlite-worker.js",
 ];
 
-/** In the repository a thread has to be taught to read TypeScript; here there is none. */
+/** Strips the TypeScript loader from the workers, since the package contains only JavaScript. */
 const plainThreads: Plugin = {
   name: "plain-threads",
   setup({ onLoad }) {
@@ -45,7 +45,7 @@ await build({
     plugins: [plainThreads],
   },
   external: [...Object.keys(dependencies), "bufferutil", "utf-8-validate"],
-  // Packages of the older kind ask for Node's modules by `require`, which a module does not have by itself.
+  // Bundled CommonJS packages call `require`, which ES modules lack.
   banner: {
     js: 'import { createRequire as requireOf } from "node:module"; const require = requireOf(import.meta.url);',
   },

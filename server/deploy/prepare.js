@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 
-// npm runs `prepare` after every install in a clone, where `npm start` builds when it has to. It names the package's
-// origin only while it packs one, for `npm pack` and for whoever installs from a git address: nothing else builds that.
+// npm also runs `prepare` after every install in a clone, where `npm start` builds on demand. This variable is set
+// only while packing (`npm pack`, or an install from a git URL), which needs the build here.
 if (process.env.npm_package_resolved !== undefined) {
   const { status } = spawnSync("npm", ["run", "build"], {
     stdio: "inherit",

@@ -5,17 +5,17 @@ import { cityOf, listOf } from "../../lib/protocol/words";
 import type { PlaneSocket, SeatConnection } from "../pod/connections";
 
 /**
- * True for a socket of a page from the first release, which names no lab in its address. Such a page cannot
- * be told that the server was upgraded. Seats are made to reload (`reloadInTurn`); consoles and screens are sent
- * whole pictures, the only kind that they can read.
+ * Whether the socket belongs to a first-release page, which has no lab in its query. Such pages have no upgrade
+ * notification. Seats are forced to reload (`scheduleReload`); consoles and projectors get full snapshots, since they
+ * cannot read deltas.
  */
 export function isOfFirstVersion({ handshake }: Pick<Socket, "handshake">): boolean {
   return handshake.query.lab === undefined;
 }
 
 /**
- * Names the cities whose page is still of the first release: `reloadInTurn` fails where every part of the engine is
- * loaded.
+ * Hints that list the cities still on a first-release page. `scheduleReload` has no effect on a page that has already
+ * loaded every engine chunk.
  */
 export function hintsAboutOldTabs(seats: readonly SeatConnection[]): readonly string[] {
   const old = seats.filter(
@@ -28,7 +28,9 @@ export function hintsAboutOldTabs(seats: readonly SeatConnection[]): readonly st
   ];
 }
 
-/** A page loads the engine part by part, when a view has a cluster that needs one. Each of these needs another. */
+/**
+ * Pages load engine chunks lazily, when a view's cluster needs one. Each of these clusters needs a different chunk.
+ */
 const others: readonly Partial<Cluster>[] = [
   { mode: "quorum", merge: "lww" },
   { mode: "consensus", failover: "raft" },
@@ -37,18 +39,15 @@ const others: readonly Partial<Cluster>[] = [
   { mode: "active-passive", failover: "peer" },
 ];
 
-/** Time for the page to send what it recorded while the server was away. */
+/** Time for the page to upload what it recorded while the server was down. */
 const toldMs = 4_000;
-/**
- * Between two reloads: the shared page lives in the tabs alone, so each must get it back before the next one goes.
- */
+/** Gap between reloads. The shared page exists only in the tabs, so each must resync before the next reloads. */
 const turnMs = 2_500;
 
 /**
- * Makes a seat's page of the first release reload. It is sent views whose clusters need parts of the engine that it
- * has not loaded, and asks for their scripts. Those files are gone since the upgrade, and the server answers with
- * `reloadScript` in their place (`http/pages.ts`). The views have number 0, older than any real one, so no site
- * adopts them.
+ * Forces a first-release seat to reload by sending views that need engine chunks it has not loaded. The upgrade
+ * removed those files, so the server answers with `reloadScript`. The views have number 0, older than any real view,
+ * so no site adopts them.
  */
 export function reloadInTurn(socket: PlaneSocket<"coordination">, index: number, view: () => View): void {
   const timer = setTimeout(

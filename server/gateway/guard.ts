@@ -12,7 +12,7 @@ import type { Plane } from "../pod/connections";
 import { createTokenBucket } from "../rate-limits";
 import { matchesHash } from "../secrets";
 
-/** Who is at the other end of a socket, as far as it has been proved. */
+/** A socket's authenticated identity. */
 export type Binding =
   | {
       readonly as: "seat";
@@ -24,12 +24,12 @@ export type Binding =
   | { readonly as: "console" | "screen"; readonly lab: Lab };
 
 /**
- * `isGuess`: a wrong code, key or secret, which counts against the address. `seatIn`: a tab says that it has a seat
- * in this lab, which the server does not know.
+ * `isGuess`: a wrong code, key or secret, which counts towards the address's rate limit. `seatIn`: the unknown lab in
+ * which the tab claims to have a seat.
  */
 type Refusal = ApiError & { readonly isGuess: boolean; readonly seatIn?: LabCode };
 
-/** Checks what a socket presents as it connects. */
+/** Validates a socket's handshake credentials. */
 export function authenticate(labs: Labs, raw: unknown): Result<Binding, Refusal> {
   const parsed = socketAuthSchema.safeParse(raw);
   if (!parsed.success) return refuse(apiError("BAD_REQUEST"), false);
@@ -50,7 +50,7 @@ export function authenticate(labs: Labs, raw: unknown): Result<Binding, Refusal>
   if (seat === undefined) return refuse(apiError("SEAT_EXPIRED"), false);
   const byBot = seat.isBot && labs.isBot(auth.secret);
   if (!byBot && !matchesHash(auth.secret, seat.secretHash)) return refuse(apiError("SEAT_EXPIRED"), true);
-  // Between two claims of a seat all incarnations belong to one tab. It may not have heard yet of the newest.
+  // All incarnations since the last claim belong to one tab, which may not know the newest yet.
   const isOfTab = auth.incarnation >= seat.claimedAs && auth.incarnation <= seat.incarnation;
   if (!isOfTab) return refuse(apiError("SEAT_TAKEN"), false);
   return ok({ as: "seat", lab, seat, isCurrent: auth.incarnation === seat.incarnation });
@@ -76,29 +76,28 @@ type DropName =
 
 type Drop = (error: DropName) => void;
 
-/** The door of one socket: everything a page sends comes through it, validated, or does not come in. */
+/** Validates and rate-limits every incoming message on one socket. */
 export type Guard = {
-  /** Hears an event. `answer` is the page's acknowledgement, or nothing where it asked for none. */
+  /** Registers an event handler. `answer` is the acknowledgement callback, or a no-op if the sender passed none. */
   readonly on: <Schema extends z.ZodType>(
     event: string,
     schema: Schema,
     handle: (payload: z.infer<Schema>, answer: (...reply: unknown[]) => void) => void | Promise<void>,
   ) => void;
-  /** Hears that the connection is gone. */
+  /** Registers a disconnect handler. */
   readonly closed: (handle: (reason: string) => void) => void;
   readonly drop: Drop;
-  /** Counts one more message, where one holds many. False, and counted as dropped, above the pace. */
+  /** Charges one more item of a batch to the rate limit. Returns false, and counts a drop, if over the limit. */
   readonly admits: () => boolean;
 };
 
-/** Bursts that may be dropped before a connection is one that floods. */
+/** How many bursts' worth of drops are tolerated before a connection counts as flooding. */
 const patienceBursts = 10;
 
 /**
- * Puts a guard on a socket. Messages faster than `perSec` (after a burst), unknown ones and
- * malformed ones are counted by name and dropped; a handler that fails is logged, never fatal.
- * `schema` is for the tuple of the event's arguments without the acknowledgement; it is made once, not once a
- * socket, and compiled where it checks what every tab sends every second.
+ * Guards a socket. Unknown, malformed and over-limit messages are counted and dropped. Handler errors are logged,
+ * never fatal. A `schema` describes the event's argument tuple without the acknowledgement; define it once, not per
+ * socket, and compile it for frequent messages.
  */
 export function guardSocket(
   socket: Pick<Socket, "connected" | "on" | "onAny">,
@@ -108,7 +107,7 @@ export function guardSocket(
     readonly burst: number;
     readonly metrics: Metrics;
     readonly onError: (error: unknown) => void;
-    /** So much was dropped that reading it costs the others: the connection should end. */
+    /** Called when so many messages are dropped that the connection should be closed. */
     readonly onFlood: () => void;
   },
 ): Guard {
@@ -137,7 +136,7 @@ export function guardSocket(
     else if (admits()) handler(args);
   });
 
-  /** Synchronous or not, what fails in here ends with this one message. */
+  /** Sends both exceptions and rejections to `onError`. */
   function attempt(work: () => unknown): void {
     try {
       const result = work();

@@ -30,7 +30,7 @@ type GatewayOptions = {
   readonly onError: (error: unknown, lab: LabCode) => void;
 };
 
-/** Messages a second that a page can need on each plane, and the burst it may start with. */
+/** Per-socket message rate limits. */
 const paces: Readonly<Record<Plane, { readonly perSec: number; readonly burst: number }>> = {
   control: { perSec: 60, burst: 400 },
   coordination: { perSec: 30, burst: 60 },
@@ -38,10 +38,10 @@ const paces: Readonly<Record<Plane, { readonly perSec: number; readonly burst: n
   relay: { perSec: 3000, burst: 6000 },
 };
 
-/** Of one lab. Behind a school's router there may be several classrooms' projectors. */
+/** Per lab. Several projectors may share a school's NAT address. */
 const screensPerAddress = 12;
 
-/** Opens the four planes: who connects is proved first, then served; nothing it sends is believed unseen. */
+/** Serves the four Socket.IO namespaces. Every connection is authenticated and every message validated. */
 export function servePlanes(io: Server, options: GatewayOptions): void {
   const { labs, metrics } = options;
   openPlane(io, "control", options, (socket, binding, guard) =>
@@ -76,7 +76,7 @@ function openPlane(io: Server, plane: Plane, options: GatewayOptions, serve: Ser
     );
   });
   namespace.on("connection", (socket) => {
-    // Checked again: since the proof the seat may have been given to a newer incarnation.
+    // Authenticate again: a newer incarnation may have taken the seat since the handshake.
     const binding = authenticate(options.labs, socket.handshake.auth);
     if (!binding.ok) return void socket.disconnect();
     const name = binding.value.as === "seat" ? binding.value.seat.seatId : null;
@@ -94,7 +94,7 @@ function openPlane(io: Server, plane: Plane, options: GatewayOptions, serve: Ser
       const place = placeOf(options, socket, binding.value);
       if (place !== null) places.take(...place, socket);
     } catch (error) {
-      // Whatever is wrong with this one seat, the plane goes on for the others.
+      // One seat's failure must not affect the others.
       onError(error);
       socket.disconnect();
     }
@@ -102,8 +102,8 @@ function openPlane(io: Server, plane: Plane, options: GatewayOptions, serve: Ser
 }
 
 /**
- * How many connections a visitor may have to one plane; null is no limit. A seat has one. A screen proves only that
- * it knows the lab's code, as every student does, so screens are limited by address.
+ * The key and maximum for concurrent connections to a plane, or null for no limit. A seat gets one. A projector needs
+ * only the lab code, which every student knows, so projectors are limited by address.
  */
 function placeOf(
   options: GatewayOptions,
@@ -132,7 +132,7 @@ async function admit(socket: Socket, plane: Plane, options: GatewayOptions): Pro
     return err(isLimited ? apiError("TOO_MANY_REQUESTS") : error);
   }
   const { as, lab } = binding.value;
-  // A key and a seat's secret cannot be guessed, so who has them passes; a code alone can be.
+  // Only lab codes are guessable, so a valid key or seat secret bypasses the guess limit.
   if (as === "screen" && !(await rateLimits.mayAsk(address, lab.code)))
     return err(apiError("TOO_MANY_REQUESTS"));
   if (as === "seat" && !rateLimits.mayConnect(binding.value.seat.seatId))
@@ -150,9 +150,7 @@ function asConnectError(error: ApiError): Error {
 
 /** Limits how many connections one visitor has open to a plane at once. */
 type Places = {
-  /**
-   * Adds a connection of `name`. Where there are `most` already, the newest of them is closed and the oldest stay.
-   */
+  /** Adds a connection under `name`. At the limit it replaces the newest existing one. */
   readonly take: (name: string, most: number, socket: Pick<Socket, "disconnect" | "once">) => void;
 };
 
@@ -175,7 +173,7 @@ function createPlaces(): Places {
 
 const siteMessage = z.compile(z.tuple([siteToCoordinatorSchema]));
 
-/** A seat on one of the planes that carry the lesson itself. */
+/** A seat connected to the coordination, edge or relay plane. */
 type SeatOnPlane = {
   readonly lab: Lab;
   readonly pod: Pod;
@@ -183,7 +181,7 @@ type SeatOnPlane = {
   readonly guard: Guard;
 };
 
-/** Heartbeats and farewells in, views and leases out; cuts and delays happen in the coordinator's host. */
+/** Receives heartbeats and lease releases; sends views and leases. The coordinator host applies injected faults. */
 function serveCoordination(socket: PlaneSocket<"coordination">, { pod, seat, guard }: SeatOnPlane): void {
   const { site, incarnation } = seat;
   pod.attendance.attach("coordination", seat, socket);
@@ -199,7 +197,7 @@ function serveCoordination(socket: PlaneSocket<"coordination">, { pod, seat, gua
   });
 }
 
-/** The world's clients reach this site here; a page only ever answers. */
+/** Carries client requests to this site. The page only sends replies. */
 function serveEdge(socket: PlaneSocket<"edge">, { pod, seat, guard }: SeatOnPlane): void {
   pod.attendance.attach("edge", seat, socket);
   guard.closed((reason) => pod.attendance.detach("edge", seat.site, socket.id, reason));
@@ -211,13 +209,13 @@ const framesMessage = z.compile(
   ]),
 );
 
-/** What is on its way out of each relay socket. */
+/** The outgoing frame batcher of each relay socket. */
 const outgoing = new WeakMap<PlaneSocket<"relay">, Bundler>();
 
-/** Opaque frames to other seats of the same pod; who sent one is what this socket has proved. */
+/** Forwards opaque frames within a pod. The sender is always the socket's authenticated identity. */
 function serveRelay(socket: PlaneSocket<"relay">, { pod, seat, guard }: SeatOnPlane, metrics: Metrics): void {
   const { site, incarnation } = seat;
-  // The busier the server, the more has come in one turn of its loop, and the fewer messages carry it on.
+  // Batch per event-loop turn, so that batches grow with the load.
   outgoing.set(
     socket,
     createBundler((frames) => socket.emit("frames", frames), setImmediate),

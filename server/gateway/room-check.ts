@@ -25,22 +25,22 @@ type Present = {
   found: DeviceFound | null;
 };
 
-/** Networks that are checked at once; whoever comes later waits for a place. */
+/** Maximum networks under test at once. Later arrivals must retry. */
 const roomsMax = 200;
-/** A page that has been open for so long was forgotten, and gives its place to whoever needs it. */
+/** A page open for this long counts as abandoned and may be evicted. */
 const forgottenMs = 20 * 60_000;
-/** Signals of one path come in a burst of candidates. */
+/** ICE candidates arrive in bursts. */
 const pace = { perSec: 40, burst: 200 };
 
 /**
- * Brings the devices of one network together, so that they can try each other: it passes on their signals
- * and their knocks, and tells each what all have found. It keeps nothing.
+ * Signalling for the classroom network check. Groups devices by network, forwards their signals and echo probes, and
+ * broadcasts their results. Nothing is stored.
  */
 export function serveRoomCheck(
   io: Server,
   options: {
     readonly iceServers: Room["iceServers"];
-    /** Where this server can be reached, for a page that was opened under `host`. */
+    /** Resolves the socket's client address and requested host. */
     readonly visitorOf: (socket: Device) => Visitor;
     readonly originsOf: (by: Visitor) => readonly string[];
     readonly wallMs: () => number;
@@ -55,7 +55,7 @@ export function serveRoomCheck(
     const room = rooms.get(network) ?? new Set<Present>();
     const isFull = () => room.size >= devicesMax || (!rooms.has(network) && rooms.size >= roomsMax);
     if (isFull()) for (const other of rooms.has(network) ? [room] : rooms.values()) putOutForgotten(other);
-    // It asks again, as does whoever was put out.
+    // Rejected and evicted devices retry.
     if (isFull()) return void socket.disconnect();
     const me = { id: randomBytes(4).toString("hex"), socket, sinceMs: options.wallMs(), found: null };
     rooms.set(network, room.add(me));
@@ -102,8 +102,8 @@ export function serveRoomCheck(
 }
 
 /**
- * Devices that come from one place: behind a school's router all have its one address, or one IPv6 prefix;
- * where the server stands in the room itself, everybody has an address of their own that no other network uses.
+ * Key that groups devices on the same network: the NAT address or IPv6 prefix. Private addresses are on the server's
+ * own LAN and share one key.
  */
 export function networkOf(address: string): string {
   const plain = address.replace(/^::ffff:(?=\d+\.)/i, "");

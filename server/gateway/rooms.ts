@@ -3,11 +3,11 @@ import type { LabCode, PodId } from "../../lib/protocol/ids";
 import type { LabServerEvents } from "../../lib/protocol/lab/wire";
 
 type Untyped = Record<string, (...args: unknown[]) => void>;
-/** The control plane as the lab uses it: events go out by room, encoded once for everybody in it. */
+/** The control namespace. Events are broadcast by room, so each is encoded once. */
 export type ControlPlane = Namespace<Untyped, LabServerEvents>;
 export type ControlSocket = Socket<Untyped, LabServerEvents>;
 
-/** Consoles of a lab: they alone are told what the teacher's page shows. */
+/** The room of a lab's consoles, the only one that receives teacher-only data. */
 export function consolesRoom(lab: LabCode): string {
   return `${lab}:consoles`;
 }
@@ -16,7 +16,7 @@ export function screensRoom(lab: LabCode): string {
   return `${lab}:screens`;
 }
 
-/** The seats of one pod; of a class with a lesson all of them, whatever pod there is (`null`). */
+/** The room of a pod's seats. `pod` is null in a lab with a lesson, where all seats share a room. */
 export function seatsRoom(lab: LabCode, pod: PodId | null): string {
   return `${lab}:${pod ?? "class"}`;
 }

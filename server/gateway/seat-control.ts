@@ -29,17 +29,17 @@ function serveSeat(
   const { seatId, site } = seat;
   lab.seating.enter(seatId, socket);
   guard.closed((reason) => lab.seating.leave(seatId, socket.id, reason));
-  // A bot looks at no pictures.
+  // Bots need no snapshots.
   if (!seat.isBot) lab.welcome(socket, { seatIn: seat.pod });
   serveClass(lab, seat, guard);
 
-  /** The pod that this tab's site is in now; null where it has none, or another tab has taken it. */
+  /** The pod of this tab's site. Null if there is none, or another tab has taken the seat. */
   function own(): Pod | null {
     const pod = lab.seating.podOf(seatId);
     return pod?.connections.at(site)?.sockets.control?.id === socket.id ? pod : null;
   }
 
-  /** Hears what only the tab that runs the site may say. */
+  /** Registers a handler for an event that only the tab running the site may send. */
   function onSite(event: string, handle: (pod: Pod, answer: (...reply: unknown[]) => void) => unknown): void {
     guard.on(event, nothing, async (_, answer) => {
       const pod = own();
@@ -83,7 +83,7 @@ const choiceMessage = z.tuple([z.object({ act: z.string().max(64), index: z.int(
 const assistMessage = z.tuple([z.string().max(16)]);
 const triedMessage = z.tuple([z.object({ act: z.string().max(64), tried: triedSchema })]);
 
-/** What any seat may say, whether its city has a site or not: its answers, and what it asks as a customer. */
+/** Handles events open to any seat, with or without a site: lesson answers and client requests. */
 function serveClass(lab: Lab, { seatId, site }: SeatState, guard: Guard): void {
   guard.on("answer", choiceMessage, ([{ act, index }], heard) => {
     const isTaken = lab.conductor?.answer(seatId, act, index) ?? false;
@@ -112,7 +112,7 @@ function serveClass(lab: Lab, { seatId, site }: SeatState, guard: Guard): void {
 
 const anything = z.tuple([z.unknown()]);
 
-/** Serves one page on the control plane, according to who it has proved to be. */
+/** Serves one page on the control plane, according to its authenticated role. */
 export function serveControl(
   socket: ControlSocket,
   binding: Binding,
@@ -123,7 +123,7 @@ export function serveControl(
   socket.emit("version", version);
   guard.on("clock", nothing, (_, answer) => answer(wallMs()));
   guard.on("command", anything, async ([body], answer) => {
-    // Only a socket that has proved the lab's key may command.
+    // Commands require the lab key.
     if (binding.as === "console") answer(await runCommand(lab, body).catch(asAnswer));
     else guard.drop("NOT_ALLOWED");
   });
@@ -131,7 +131,7 @@ export function serveControl(
   else lab.welcome(socket, binding.as);
 }
 
-/** The teacher hears what is wrong with the disk; any other failure is a bug and goes to the log. */
+/** Reports storage errors to the teacher. Anything else is a bug and is rethrown for the log. */
 function asAnswer(error: unknown): Result<never, ApiError> {
   const trouble = storeTrouble(error);
   if (trouble === null) throw error;

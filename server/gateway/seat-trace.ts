@@ -12,23 +12,23 @@ const traceBatchSchema = z.array(traceEventSchema).max(500);
 const traceMessage = z.compile(
   z.union([
     z.tuple([podIdSchema, traceBatchSchema, z.array(rowTextSchema).optional()]),
-    // Tabs of the first version had one pod for ever, and do not name it.
+    // First-release tabs never changed pod, so they omit it.
     z.tuple([traceBatchSchema]).transform(([events]) => [null, events, undefined] as const),
   ]),
 );
-/** A trace event may not claim to be further than this outside of the pod's time: clocks are estimated. */
+/** How far a timestamp may lie outside the pod's lifetime, since clock offsets are estimates. */
 const clockErrorMs = 10_000;
 
-/** Trace events a second, and as many at once as a tab keeps while the server is away. What is not taken comes again. */
+/** In events. The burst matches what a tab buffers while the server is down. Rejected events are resent. */
 const tracePace = { perSec: 1_000, burst: 20_000 };
 
 const podMessage = z.tuple([podIdSchema]);
 
-/** Receives a seat's trace. `own` is the pod in which the seat's tab runs a site now. */
+/** Receives a seat's trace. `currentPod` returns the pod in which its tab runs a site. */
 export function serveTrace(lab: Lab, site: SiteId, guard: Guard, own: () => Pod | null): void {
   const now = () => performance.now();
   const traced = createTokenBucket({ ...tracePace, now });
-  // Each correction judges a whole act again.
+  // Each correction re-evaluates a whole act.
   const corrections = createTokenBucket({ perSec: 0.2, burst: 3, now });
 
   function store(

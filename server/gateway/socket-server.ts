@@ -9,7 +9,7 @@ import { limits } from "../../lib/protocol/limits";
 import type { HostPolicy } from "../addresses";
 import type { Metrics } from "../metrics";
 
-/** Socket.IO on the web server's own port. `isOpen` says whether anybody may connect yet. */
+/** Attaches Socket.IO to the HTTP server. Connections are refused while `isOpen` returns false. */
 export function createSocketServer(
   http: HttpServer,
   {
@@ -27,7 +27,7 @@ export function createSocketServer(
     destroyUpgrade: false,
     // Closes a connection that has joined no namespace by then.
     connectTimeout: 10_000,
-    // Where another server can take over, a silent one is left sooner.
+    // Detect a dead server sooner when another can take over.
     ...(isOneOfMany ? { pingInterval: 500, pingTimeout: 1800 } : { pingInterval: 3000, pingTimeout: 4000 }),
     maxHttpBufferSize: 1_000_000,
     perMessageDeflate: false,
@@ -49,9 +49,9 @@ export function endConnections(io: Server): void {
 type Refusal = "OVERSIZE" | "TOO_DEEP" | "MALFORMED";
 
 /**
- * The relay's parser, with limits: a message larger than a frame may be, or nested deeper than any message is, is
- * dropped and counted, and the connection goes on. While the server starts or has no lease it drops
- * everything: after a freeze its sockets hold messages that another server has dealt with since.
+ * The relay parser with size and depth limits. Offending messages are dropped and counted without closing the
+ * connection. Everything is dropped during start-up or without a lease: after a process pause, the sockets hold
+ * messages that another server has since handled.
  */
 function limitedParser(isOpen: () => boolean, onDropped: (error: Refusal) => void) {
   class LimitedDecoder extends RelayDecoder {
@@ -73,7 +73,8 @@ function limitedParser(isOpen: () => boolean, onDropped: (error: Refusal) => voi
 
 function textRefusal(text: string): Refusal | null {
   if (text.length > limits.frameBytesMax) return "OVERSIZE";
-  // Types 5 and 6 announce bytes of their own, which nothing here has: the parser would wait for them for ever.
+  // Packet types 5 and 6 announce binary attachments, which we never send. The parser would wait for them
+  // indefinitely.
   return text.startsWith("5") || text.startsWith("6") ? "MALFORMED" : null;
 }
 

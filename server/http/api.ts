@@ -48,17 +48,17 @@ const newLabSchema = z.strictObject({
   title: z.string().trim().max(80).default(""),
   preset: z.string().max(64).optional(),
   scenario: z.string().max(128).optional(),
-  /** The name of a bundled lesson, or a whole one of the teacher's own. */
+  /** A bundled lesson's name, or a complete custom lesson. */
   lesson: z.union([z.string().max(64), z.looseObject({})]).optional(),
   sites: z.int().min(1).max(limits.sitesPerPod).optional(),
 });
 
-/** The routes of the public HTTP interface about labs. */
+/** The public HTTP API for labs. */
 export function labRoutes(options: ApiOptions): readonly Route[] {
   const { labs, rateLimits, store } = options;
   const liveReport = createLiveReports(store);
 
-  /** Wraps a route about one lab: an unknown code counts as a guess. */
+  /** Resolves the route's lab. An unknown code counts towards the guess limit. */
   function withLab(handle: (lab: Lab, exchange: Exchange) => Promise<void> | void) {
     return async (exchange: Exchange) => {
       const lab = await findLab(exchange);
@@ -67,7 +67,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
     };
   }
 
-  /** The same for what only the holder of the lab's key may do. */
+  /** Like `withLab`, but requires the lab key. */
   function withKey(handle: (lab: Lab, exchange: Exchange) => Promise<void> | void) {
     return withLab(async (lab, exchange) => {
       const { response, visitor } = exchange;
@@ -79,7 +79,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
     });
   }
 
-  /** The same for who may only look at what was recorded. */
+  /** Like `withLab`, but requires read access to the recordings. */
   function withRecordings(handle: (lab: Lab, exchange: Exchange) => Promise<void> | void) {
     return withLab(async (lab, exchange) => {
       const secret = keyOf(exchange);
@@ -90,7 +90,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
     });
   }
 
-  /** `hasSeat`: by a tab that has a seat in the lab, or says so. */
+  /** `hasSeat`: the caller claims to have a seat in the lab. */
   async function findLab(exchange: Exchange, hasSeat = false): Promise<Result<Lab, ApiError>> {
     const { address } = exchange.visitor;
     const code = labCodeSchema.safeParse(exchange.params.code?.toUpperCase()).data ?? null;
@@ -154,7 +154,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
       path: "/api/labs/:code/report",
       handle: withKey(async (lab, { request, response }) => {
         const acts = actRowsOf(lab.state());
-        // Between the acts of a lesson there is no pod to tell of.
+        // Between acts there is no pod to report on.
         if (acts !== null && lab.pods().length === 0) return sendJson(response, 200, { acts });
         const pod = podAsked(lab, request.url);
         if (pod.ok)
@@ -192,7 +192,7 @@ async function createLab(options: ApiOptions, exchange: Exchange): Promise<void>
   sendJson(response, 201, { code, key, replayToken, ...urls });
 }
 
-/** A whole lesson has a limit of its own, and the rest of the request the one that every request has. */
+/** A custom lesson has its own size limit. The rest of the body has the default limit. */
 function tooLargeFor(body: unknown): ApiError | null {
   const { lesson, ...rest } = Object(body) as { readonly lesson?: unknown };
   if (bytesOf(rest) > bodyBytesMax) return apiError("TOO_LARGE");
@@ -230,7 +230,7 @@ function siteIn(place: Place) {
   return place.part === "site" ? { pod: place.pod, index: place.index } : {};
 }
 
-/** For whoever was there: the token stands in the fragment of the report's address. */
+/** Requires the report token, which participants get in the fragment of the report's URL. */
 async function sendLessonReport({ rateLimits }: ApiOptions, lab: Lab, exchange: Exchange): Promise<void> {
   const { response, visitor } = exchange;
   const token = keyOf(exchange);
@@ -254,7 +254,7 @@ async function command(lab: Lab, { request, response }: Exchange): Promise<void>
   const body = await readJson(request);
   const result = body.ok ? await runCommand(lab, body.value) : body;
   if (!result.ok) return sendError(response, result.error);
-  // For `op` the answer is the operation's own result, beside how the command went.
+  // For `op`, the response also includes the operation's outcome.
   const { outcome, ...done } = result.value;
   sendJson(response, 200, { ok: true, ...done, ...outcome });
 }
@@ -271,7 +271,7 @@ function podAsked(lab: Lab, url: string | undefined): Result<Pod, ApiError> {
   return err(apiError("BAD_REQUEST", `pod: expected one of ${pods.map((each) => each.id).join(", ")}.`));
 }
 
-/** What anybody may know of a lab. */
+/** The lab state that is visible without a key. */
 function publicState({ code, title, phase, pods, lesson }: LabPicture) {
   return {
     code,
@@ -306,16 +306,13 @@ function lessonState({ name, acts, act }: LessonPicture) {
   };
 }
 
-/**
- * Whether somebody may see the recorded runs: with the lab's key, with the token that is made for it, or with
- * that of the class's report, which whoever was there has.
- */
+/** Recordings are readable with the lab key, the replay token or the class report token. */
 function maySeeAgain(lab: LabState, secret: string): boolean {
   const hashes = [lab.keyHash, lab.replayTokenHash, hashSecret(reportTokenOf(lab))];
   return hashes.some((hash) => matchesHash(secret, hash));
 }
 
-/** Every run that was recorded, oldest first. Acts that are over are among them: their traces stay. */
+/** All recorded runs, oldest first, including finished acts. */
 function recordingsOf({ title, code, pods, class: running }: LabState): Recordings {
   const acts = new Map(running?.lesson.acts.map((act) => [act.id, act.title]));
   const lang = running === null ? undefined : languageOf(running.lesson);
@@ -356,7 +353,7 @@ function traceHeader(lab: Lab, pod: PodId): TraceHeader {
   };
 }
 
-/** Streams a pod's trace as JSON lines, a batch at a time, as fast as the reader takes it. */
+/** Streams a pod's trace as JSON lines, with back-pressure. */
 async function sendTrace(exchange: Exchange, store: LabStore, lab: Lab, pod: PodId): Promise<void> {
   const { response } = exchange;
   // Students can open the replay from the report. Only the teacher's own download keeps removed text.

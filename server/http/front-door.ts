@@ -9,17 +9,14 @@ import { storeTrouble } from "../start-error";
 import { sendError } from "./respond";
 import type { Router } from "./router";
 
-/**
- * Serves whatever is not the API: the pages. Scripts in a page need the answer's `nonce`. Injected, so that tests of
- * the server need no build.
- */
+/** Serves the pages. Their scripts need the response's CSP `nonce`. Injected so that server tests need no build. */
 export type PageHandler = (
   request: IncomingMessage,
   response: ServerResponse,
   nonce: string,
 ) => Promise<void>;
 
-/** Where every HTTP request arrives that is not Socket.IO's. Until the API and the pages are there, it asks for patience. */
+/** Entry point for all HTTP requests except Socket.IO's. Responds 503 until the API and pages are ready. */
 type FrontDoor = {
   readonly listener: (request: IncomingMessage, response: ServerResponse) => void;
   readonly setApi: (api: Router) => void;
@@ -27,7 +24,7 @@ type FrontDoor = {
   readonly notReady: () => string | null;
 };
 
-/** Checks who is asking and by what name before anything else is looked at. */
+/** Checks `Host` and `Origin`, sets security headers, then dispatches to the API or the pages. */
 export function createFrontDoor(options: {
   readonly hosts: HostPolicy;
   readonly dev: boolean;
@@ -67,7 +64,7 @@ export function createFrontDoor(options: {
   return {
     listener(request, response) {
       answer(request, response).catch((error: unknown) => {
-        // The client has closed the connection: that is no error of the server.
+        // The client aborted the request, which is not a server error.
         if (request.destroyed && !request.complete) return;
         options.onError(error);
         if (response.headersSent) response.destroy();
@@ -84,19 +81,15 @@ export function createFrontDoor(options: {
   };
 }
 
-/**
- * The one page that may stand in a frame of any site: it runs in its own tab alone, knows no lab, and is made for
- * slides and posts.
- */
+/** Only `/solo?embed` may be framed by other sites. It runs entirely in the browser and has no access to a lab. */
 function isForFrames(url = "/"): boolean {
   const [path, query] = url.split("?", 2);
   return path === "/solo" && new URLSearchParams(query).has("embed");
 }
 
 /**
- * Sends the strict headers with every answer. Scripts run only from our own files or with this answer's nonce, which
- * is returned. `host` is the checked Host header: named for sockets because older Safari does not count them as
- * `'self'`. Next's development tools need `eval` and inline styles.
+ * Sets the security headers and returns the CSP nonce. The validated host is listed for WebSockets because older
+ * Safari does not count them as `'self'`. Next's development tools need `eval` and inline styles.
  */
 function setSecurityHeaders(
   request: IncomingMessage,

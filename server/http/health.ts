@@ -11,7 +11,7 @@ import { refusalWithout } from "./server-key";
 /** How often the delay of the event loop is sampled. Each reading includes this time, so it is subtracted. */
 const loopEveryMs = 10;
 
-/** Health, readiness and metrics, for people and for whatever watches the server. */
+/** The liveness, readiness and metrics endpoints. */
 export function healthRoutes(options: {
   readonly version: string;
   readonly config: Pick<Config, "metricsKey">;
@@ -76,8 +76,8 @@ function measureProcess(metrics: Metrics): void {
 const lookEveryMs = 1_000;
 
 /**
- * Whether labs can be stored: null, or why not in words. Anybody may ask, and each look is a write that has to
- * reach the disk, as every epoch has; so one a second answers all.
+ * Creates a probe that resolves to null if the store is writable, or to an error message. The endpoint is public and
+ * each probe is a durable write that competes with epoch writes, so the result is cached for a second.
  */
 export function createStoreLook(store: Pick<LabStore, "check">, now: () => number) {
   let lookedAt = Number.NEGATIVE_INFINITY;

@@ -5,10 +5,10 @@ import { root } from "../place";
 import { sendError } from "./respond";
 import type { Route } from "./router";
 
-/** Written beside the pages when they are built (`build.ts`). */
+/** Written by the page build. */
 export const oneFilePath = join(root, "dist", "one-file.html");
 
-/** The template of a saved run: a page to be written to a disk, never to be shown from here. */
+/** The HTML template for a saved run. Served only as a download, never rendered from this origin. */
 export const oneFileRoute: Route = {
   method: "GET",
   path: "/solo/one-file.html",

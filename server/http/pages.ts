@@ -84,8 +84,8 @@ function staticAssets(): ReadonlySet<string> {
 }
 
 /**
- * The answer to a page that asks for a script of an earlier build: it reloads the page, which keeps its seat and its
- * disk. A page younger than ten seconds waits until then, so that it cannot reload in a tight loop.
+ * Served in place of a script from an earlier build. It reloads the page, which keeps its seat and disk. The reload
+ * waits until the page is ten seconds old, to prevent a tight loop.
  */
 const reloadScript = "setTimeout(() => location.reload(), Math.max(0, 10000 - performance.now()))";
 

@@ -5,12 +5,12 @@ import type { ApiError } from "../../lib/protocol/lab/wire";
 import { limits } from "../../lib/protocol/limits";
 import { apiError, statusOf } from "../api-error";
 
-/** Answers with JSON that nobody may keep. */
+/** Sends an uncacheable JSON response. */
 export function sendJson(response: ServerResponse, status: number, body: unknown): void {
   sendWritten(response, status, JSON.stringify(body));
 }
 
-/** The same for what is JSON already. */
+/** Like `sendJson`, for a body that is already serialised. */
 export function sendWritten(response: ServerResponse, status: number, json: string | Uint8Array): void {
   response.writeHead(status, {
     "Content-Type": "application/json; charset=utf-8",
@@ -19,7 +19,7 @@ export function sendWritten(response: ServerResponse, status: number, json: stri
   response.end(json);
 }
 
-/** Answers with an error in the one shape that all have. */
+/** Sends `{ error }` with the matching status and headers. */
 export function sendError(response: ServerResponse, error: ApiError): void {
   if (error.code === "TOO_MANY_REQUESTS") response.setHeader("Retry-After", "60");
   if (error.code === "TOO_LARGE") response.setHeader("Connection", "close");
@@ -27,7 +27,7 @@ export function sendError(response: ServerResponse, error: ApiError): void {
   sendJson(response, statusOf[error.code], { error });
 }
 
-/** What a request may say, but for what has a limit of its own. */
+/** Default size limit of a request body. */
 export const bodyBytesMax = 64 * 1024;
 
 /** A request's JSON body; nothing is read beyond `bytesMax`. An absent body is an empty object. */
@@ -37,7 +37,7 @@ export async function readJson(
 ): Promise<Result<unknown, ApiError>> {
   const pieces: Buffer[] = [];
   let bytes = 0;
-  // The default would destroy the connection with the loop, and the refusal could not be sent.
+  // By default, leaving the loop destroys the connection before the error can be sent.
   for await (const piece of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
     bytes += piece.length;
     if (bytes > bytesMax) {

@@ -5,7 +5,7 @@ import type { Config } from "../config";
 import { sendError } from "./respond";
 import { type Visitor, visitorOf } from "./visitor";
 
-/** One request on its way through the API; `params` are the parts of the path that vary. */
+/** The context of one API request. `params` holds the path parameters. */
 export type Exchange = {
   readonly request: IncomingMessage;
   readonly response: ServerResponse;
@@ -18,10 +18,10 @@ export type Route = {
   readonly path: string;
   readonly handle: (exchange: Exchange) => Promise<void> | void;
 };
-/** Answers a request if one of its routes is meant; false leaves it to somebody else. */
+/** Resolves to whether it handled the request. */
 export type Router = (request: IncomingMessage, response: ServerResponse) => Promise<boolean>;
 
-/** Routes by method and path. Everything under `/api/` ends here, known or not. */
+/** Routes by method and path. Unknown paths under `/api/` get a JSON 404. */
 export function createRouter(config: Pick<Config, "trustProxy">, routes: readonly Route[]): Router {
   const table = routes.map((route) => ({ ...route, pattern: patternOf(route.path) }));
   const inTurn = createTurns();
@@ -50,19 +50,18 @@ function patternOf(path: string): RegExp {
   return new RegExp(`^${path.replaceAll(/:(\w+)/g, "(?<$1>[^/]{1,64})")}/?$`);
 }
 
-/** Most requests that may wait for one address: more than a whole school behind it sends at once. */
+/** Queue limit per address, above what a whole school behind one NAT sends at once. */
 const mostWaiting = 2_000;
 
-/** Does the work of an address when its turn comes. False, and nothing done, where far too much of it waits already. */
+/** Queues `work` for an address. Resolves to false, without running it, if that queue is full. */
 type Turns = (address: string, work: () => unknown) => Promise<boolean>;
 
 /**
- * Fair queueing: one request is started at a time, round-robin by address, and sockets are served in between. A
- * client that floods the server delays only its own address. There, too, nobody waits for long, since a browser has
- * one request at a time on each connection.
+ * Fair queueing: starts one request at a time, round-robin by address, and yields to sockets in between. A flooding
+ * client delays only its own address, and not for long, since a browser sends one request at a time per connection.
  */
 export function createTurns(): Turns {
-  /** Waiting requests by address, in the order of their turns. */
+  /** Queued requests by address, in round-robin order. */
   const line = new Map<string, (() => Promise<void>)[]>();
   let isWorking = false;
 

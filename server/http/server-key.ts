@@ -4,14 +4,14 @@ import type { RateLimits } from "../rate-limits";
 import { hashSecret, matchesHash } from "../secrets";
 import type { Exchange } from "./router";
 
-/** The key that a request presents, right or wrong. */
+/** The request's bearer token, unverified. */
 export function keyOf({ request }: Pick<Exchange, "request">): string | null {
   return /^Bearer (\S{1,200})$/.exec(request.headers.authorization ?? "")?.[1] ?? null;
 }
 
 /**
- * Why a request may not do what the operator has reserved for whoever knows `key`; null where it may, or where
- * nothing is reserved. Guessing is limited as it is for the keys of labs.
+ * Checks an operator key. Returns null if it matches or none is configured. Failed attempts are rate-limited, as for
+ * lab keys.
  */
 export async function refusalWithout(
   key: string | null,

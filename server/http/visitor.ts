@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders } from "node:http";
 import type { Config } from "../config";
 
-/** Who asks, and how: as the last trusted proxy saw it where there are some, else as this server does. */
+/** The client's address, host and scheme, as seen by the trusted proxies, if any. */
 export type Visitor = {
   readonly address: string;
   /** The name and port that the browser used; a checked Host header. */
@@ -9,16 +9,14 @@ export type Visitor = {
   readonly isSecure: boolean;
 };
 
-/**
- * Headers of requests that another of our servers has forwarded: it saw the visitor, and its `x-forwarded-*` count.
- */
+/** Headers of requests proxied by a peer server, whose `x-forwarded-*` values are trusted. */
 const forwarded = new WeakSet<IncomingHttpHeaders>();
 
 export function believeForwarded(headers: IncomingHttpHeaders): void {
   forwarded.add(headers);
 }
 
-/** Anybody can send `x-forwarded-*`, so only as many hops are believed as there are trusted proxies. */
+/** `x-forwarded-*` can be forged, so only `trustProxy` hops are trusted. */
 export function visitorOf(
   config: Pick<Config, "trustProxy">,
   headers: IncomingHttpHeaders,

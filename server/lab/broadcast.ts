@@ -14,34 +14,31 @@ import {
 import type { Pod } from "../pod/pod";
 import type { Audience } from "../pod/timeline";
 
-/** Who looks on; a seat's page sees what concerns its pod, in a class with a lesson all of it (`null`). */
+/** A page that receives updates. A seat sees only its pod, or every pod (`null`) in a lab with a lesson. */
 type Onlooker = "console" | "screen" | { readonly seatIn: PodId | null };
 
 /** Keeps every page of a lab up to date. */
 export type Broadcast = {
-  /** A page has come: it is shown how things stand, and from now on what is new. */
+  /** Subscribes a page and sends it the current state. */
   readonly welcome: (socket: ControlSocket, onlooker: Onlooker) => void;
   /**
-   * Something has happened: consoles and screens are updated at once, if their next turn is still free; seats in
-   * their turn.
+   * Signals a state change. Consoles and projectors are updated at once if the throttle allows; seats in their next
+   * slot.
    */
   readonly changed: () => void;
-  /** Figures that change all the time have changed: every page is updated in its turn. */
+  /** Signals a routine change in metrics. Every page is updated in its next slot. */
   readonly drifted: () => void;
-  /** Sends a picture now, whatever was sent before. */
+  /** Sends a snapshot immediately, bypassing the throttle. */
   readonly now: () => void;
   readonly close: () => void;
 };
 
-/** The wall shows the moment, however busy the server is: a class looks for its votes there. */
+/** The projector does not back off under load: students watch it for their votes. */
 const operatorsRest: Rest = { soonestMs: 200, mostMs: 200 };
-/**
- * Phones are updated less often: at the pace of the wall a class of them cost the server more than all their
- * requests.
- */
+/** Seats are updated less often. At the projector's rate, their snapshots would cost more than all their requests. */
 const seatsRest: Rest = { soonestMs: 500, mostMs: 800 };
 
-/** What pages other than the teacher's are told: nothing that would give the answer away. */
+/** Strips teacher-only data, which would give the answer away. */
 function forEverybody(picture: LabPicture): LabPicture {
   return { ...picture, teacher: null };
 }
@@ -50,13 +47,13 @@ function withPod(picture: LabPicture, pod: PodId | null): LabPicture {
   return { ...forEverybody(picture), pods: picture.pods.filter(({ id }) => pod === null || id === pod) };
 }
 
-/** In a large pod only those links are told of that have something to tell. */
+/** Omits healthy links from a large pod's snapshot. */
 export function uncrowded(pod: PodPicture): PodPicture {
   if (pod.sites.length <= limits.sitesWithAllLinksTold) return pod;
   return { ...pod, links: pod.links.filter(({ status }) => status !== "up") };
 }
 
-/** Starts broadcasting; consoles and screens get everything, a seat its own pod only. */
+/** Starts broadcasting. Consoles and projectors get every pod; a seat gets its own. */
 export function createBroadcast(options: {
   readonly lab: LabCode;
   readonly control: ControlPlane;
@@ -83,7 +80,7 @@ export function createBroadcast(options: {
     return opened;
   }
 
-  /** Skips empty rooms, since Socket.IO encodes a message before it looks who is there. */
+  /** Skips empty rooms, since Socket.IO encodes a message even if it has no recipients. */
   function show(rooms: readonly Onlookers[]): void {
     const present = rooms.filter((room) => room.areThere());
     if (present.length === 0) return;
@@ -142,7 +139,7 @@ export function createBroadcast(options: {
   };
 }
 
-/** Pages that are shown the same. Each gets the whole picture when it comes, and from then on what has changed in it. */
+/** Pages that share a snapshot. Each gets it in full on joining, then deltas. */
 type Onlookers = {
   readonly room: string;
   readonly areThere: () => boolean;
@@ -150,7 +147,7 @@ type Onlookers = {
   readonly show: (picture: LabPicture) => void;
 };
 
-/** The pages in `room`; `seen` is what of a picture they may see, `drawn` what of that they have a use for. */
+/** `restrict` removes what the room may not see; `project` reduces the rest to what it renders. */
 function createOnlookers(
   control: ControlPlane,
   room: string,
@@ -158,12 +155,9 @@ function createOnlookers(
   drawn: (seen: LabPicture) => LabPicture | SeatPicture = (all) => all,
 ): Onlookers {
   let shown: LabPicture | SeatPicture | null = null;
-  /**
-   * Pages that have joined since the last picture. Theirs is a later one than the others have, so the next changes do
-   * not apply to it: they get a whole picture.
-   */
+  /** Pages that joined since the last broadcast. The next delta has a different base, so they get a full snapshot. */
   const newcomers = `${room}:new`;
-  /** Pages of the first version know no changes, only whole pictures. */
+  /** First-release pages cannot read deltas. */
   const first = `${room}:first`;
   return {
     room,
@@ -187,27 +181,27 @@ function createOnlookers(
   };
 }
 
-/** So much lies between two turns: `soonestMs`, and up to `mostMs` where the server is late. */
+/** Interval between broadcasts: `soonestMs`, growing to `mostMs` under load. */
 type Rest = { readonly soonestMs: number; readonly mostMs: number };
 
-/** When pages are told what is new: in turns, a rest apart. */
+/** Limits broadcasts to one per time slot. */
 type Pace = {
   /**
-   * `early`: at once, in place of the next turn, so that the rate stays the same. Where that turn is used up already,
-   * it waits for the one after.
+   * Schedules a broadcast. `early` borrows the next slot to send at once, which keeps the average rate. If that slot
+   * is already used, it waits.
    */
   readonly tell: (when: "early" | "in turn") => void;
-  /** Tells now, whatever was told before. */
+  /** Broadcasts immediately. */
   readonly now: () => void;
   readonly close: () => void;
 };
 
-/** Even where nothing has changed, for the clocks in a picture. */
+/** Broadcast at least this often, to keep the snapshot's clocks current. */
 const latestMs = 1000;
-/** Back-pressure: for each ms by which a picture was late, the next one waits so many ms longer. */
+/** Back-pressure: extra wait, in ms, for each ms by which the last broadcast was late. */
 const restForLate = 20;
 
-/** Calls `tellAll` at its pace, until it is closed. */
+/** Throttles calls to `send` until closed. */
 export function createPace(
   { soonestMs, mostMs }: Rest,
   tellAll: () => void,
@@ -224,12 +218,12 @@ export function createPace(
     timer = null;
     refreshing.refresh();
     const toldAt = performance.now();
-    // One turn at most is taken ahead, however often a teacher's commands are shown at once.
+    // Borrow at most one slot, however many teacher commands force a broadcast.
     turnAt = toldAt + restMs + Math.min(restMs, Math.max(0, turnAt - toldAt));
     tellAll();
   }
 
-  /** A picture that cannot be made leaves this lab without news, and every other lab alone. */
+  /** A failure to build one lab's snapshot must not affect other labs. */
   function tryNow(): void {
     try {
       now();

@@ -20,9 +20,8 @@ type Command =
   | { readonly verb: PodVerb; readonly pods: readonly Pod[] };
 
 /**
- * Carries out what the holder of the lab's key asks: `{do, …fields, pod?}`; without `pod`
- * it is done to the whole class. The answer comes when the tabs concerned have confirmed, or after two
- * seconds naming those that did not.
+ * Executes a teacher command, `{do, …fields, pod?}`. Without `pod` it applies to the whole class. Resolves when the
+ * affected tabs confirm, or after two seconds with a list of those that did not.
  */
 export async function runCommand(lab: Lab, body: unknown): Promise<Result<CommandDone, ApiError>> {
   const startedAt = performance.now();
@@ -44,7 +43,7 @@ export async function runCommand(lab: Lab, body: unknown): Promise<Result<Comman
   return ok({ tookMs: Math.round(performance.now() - startedAt), ...answer.value, follows });
 }
 
-/** The sites that somebody holds whose tab is not there. No verb brings them back. */
+/** Claimed sites whose tab is disconnected. No verb can bring them back. */
 function closedIn(lab: Lab, { id, connections }: Pod): readonly SiteId[] {
   const state = lab.state();
   return podOf(state, id).sites.filter(
@@ -87,7 +86,7 @@ function concerned(lab: Lab, pods: readonly Pod[], verb: PodVerb): Result<Comman
   return ok({ verb, pods: known });
 }
 
-/** Every pod does it; the first refusal is the answer where one refuses. */
+/** Runs the verb on every pod. Returns the first refusal, if any. */
 async function runForPods(lab: Lab, pods: readonly Pod[], verb: PodVerb): Promise<VerbAnswer> {
   const answers = await Promise.all(pods.map((pod) => runForPod(lab, pod, verb)));
   const refused = answers.find((answer) => !answer.ok);
@@ -99,7 +98,7 @@ async function runForPods(lab: Lab, pods: readonly Pod[], verb: PodVerb): Promis
 
 type ClassVerb = Extract<CommandVerb, { do: (typeof classVerbs)[number] }>;
 
-/** True for what concerns the whole class and no pod of it. */
+/** Whether the verb targets the lab rather than a pod. */
 function isClassVerb(verb: CommandVerb): verb is ClassVerb {
   return classVerbs.some((name) => name === verb.do);
 }
@@ -152,7 +151,7 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
   }
 }
 
-/** Socket.IO keeps order, so a tab that confirms the faults has received the picture that was sent before them. */
+/** Socket.IO preserves order, so a tab that confirms the faults has also received the preceding snapshot. */
 async function heardByAll(lab: Lab): Promise<VerbAnswer> {
   lab.show();
   const unreached = await Promise.all(
@@ -161,10 +160,7 @@ async function heardByAll(lab: Lab): Promise<VerbAnswer> {
   return ok({ unreached: unreached.flat() });
 }
 
-/**
- * One sentence or two: what follows from what was just done, or why nothing does; null where it speaks for itself.
- * `isHeardByAll` is false where somebody did not confirm it.
- */
+/** Describes a command's effect for the teacher, or returns null if it is obvious. */
 export function consequenceOf(
   verb: PodVerb,
   [pod]: readonly PodPicture[],

@@ -19,7 +19,7 @@ export const trafficSchema = z.object({
   mix: trafficMixSchema,
   keys: z.array(z.string()).min(1),
 });
-/** What the world's clients are doing to one pod. */
+/** A pod's background traffic settings. */
 export type Traffic = z.infer<typeof trafficSchema>;
 
 const memorySchema = z.object({
@@ -39,8 +39,8 @@ const actPodSchema = z.object({
 const memory: z.ZodType<CoordinatorMemory> = memorySchema;
 
 /**
- * Everything that can happen to a lab and must survive the server: the lab's state is the fold of
- * these and nothing else. Secrets appear only as hashes. Stored as JSON, one event a row.
+ * The lab's durable events. Its state is a pure fold of these. Secrets appear only as hashes. Stored as JSON, one
+ * event per row.
  */
 export const labEventSchema = z.discriminatedUnion("type", [
   z.object({
@@ -48,9 +48,9 @@ export const labEventSchema = z.discriminatedUnion("type", [
     code: labCodeSchema,
     title: z.string(),
     cluster: clusterSchema,
-    /** The cities of each of its pods; of a class with a lesson, those that students are given. */
+    /** The cities of each pod or, with a lesson, the cities available to students. */
     sites: z.array(siteIdSchema).min(1).max(limits.sitesPerPod),
-    /** The whole lesson: a class goes on with the one that it began, whatever is bundled by then. */
+    /** Stored in full, so that an upgrade cannot change a lesson in progress. */
     lesson: z.nullable(lessonSchema).default(null),
     keyHash: hash,
     replayTokenHash: hash,
@@ -62,16 +62,16 @@ export const labEventSchema = z.discriminatedUnion("type", [
     pod,
     sites: z.array(siteIdSchema).min(1).max(limits.sitesPerPod),
     atMs: z.number(),
-    /** Of a pod that plays an act: its system, and who asks which of its sites. */
+    /** For an act's pod: its cluster, and the site that serves each client. */
     act: actPodSchema.nullable().default(null),
   }),
   /** The act of this pod is over; its trace stays. Repeated with new counts when a missing site returns. */
   z.object({
     type: z.literal("pod-closed"),
     pod,
-    /** Writes that were saved in it, by the city that made them. */
+    /** Acknowledged writes by originating city. */
     savedBy: z.record(z.string(), z.number()).default({}),
-    /** The same without the world's clients. Absent in older labs. */
+    /** The same, excluding background traffic. Absent in older labs. */
     savedByStudents: z.record(z.string(), z.number()).optional(),
     /** Sites that were unreachable when it ended. */
     missing: z.array(siteIdSchema).optional(),
@@ -110,7 +110,7 @@ export const labEventSchema = z.discriminatedUnion("type", [
         return z.NEVER;
       }),
     ),
-    /** When a pause for a time ends, on the server's wall clock: it ends then also where the server restarts. */
+    /** When a timed pause ends, on the server's wall clock, so that it survives a restart. */
     resumeAtMs: z.number().nullable().default(null),
   }),
   z.object({ type: z.literal("faults-cleared"), pod }),

@@ -19,7 +19,7 @@ import { createSeating, type Seating } from "./seating";
 import type { LabLog, LabState } from "./state";
 import { createStudentTextIndex, type StudentTextIndex } from "./student-text";
 
-/** One class: its pods at work, and its seats. */
+/** One running class, with its pods and seats. */
 export type Lab = {
   readonly code: LabCode;
   readonly log: LabLog;
@@ -33,9 +33,9 @@ export type Lab = {
   readonly pastActs: PastActs;
   readonly studentText: StudentTextIndex;
   readonly picture: () => LabPicture;
-  /** A page has come to look on. */
+  /** Subscribes a page to snapshots. */
   readonly welcome: Broadcast["welcome"];
-  /** Sends every page a picture now. */
+  /** Broadcasts a snapshot immediately. */
   readonly show: () => void;
   /** Stops everything; `ended` tells the pages that the lab is over for good. */
   readonly close: (ended: boolean) => Promise<void>;
@@ -54,7 +54,7 @@ export type LabOptions = {
 
 const nothingTraced: TraceSummary = { events: 0, lastE: {} };
 
-/** Brings a lab to work from its log. */
+/** Starts a lab from its event log. */
 export async function openLab(options: LabOptions): Promise<Lab> {
   const { log, store, clock, control } = options;
   const state = log.state;

@@ -17,16 +17,15 @@ import { createdLab, createLabLog, foldLab } from "./state";
 
 /** All labs of this server. */
 export type Labs = {
-  /** Makes a lab; its key and replay token are told here and never again. */
+  /** Creates a lab. Its key and replay token are returned only here. */
   readonly create: (wish: NewLab) => Promise<CreatedLab>;
   /** The lab of that code; null when there is none, or it has expired. */
   readonly get: (code: LabCode) => Lab | null;
-  /** Why a lab that exists cannot be opened, in words for its teacher; null where there is nothing to say. */
+  /** A user-facing reason why an existing lab cannot be opened, or null. */
   readonly whyClosed: (code: LabCode) => string | null;
   /**
-   * The error for a code that has no lab here. A tab with a seat erases its data when it hears that the lab has
-   * ended, so it is told that only where the store has a record of the end. A server may have been started without
-   * its data folder.
+   * The error for an unknown code. A seat erases its data when told that the lab has ended, so that is reported only
+   * if the store has recorded the end. The server may simply have started without its data directory.
    */
   readonly missing: (code: LabCode, hasSeat: boolean) => Promise<ApiError>;
   readonly all: () => readonly Lab[];
@@ -49,36 +48,36 @@ export type LabsOptions = {
   readonly clock: ServerClock;
   readonly control: ControlPlane;
   readonly onError: (error: unknown, lab?: LabCode) => void;
-  /** What became of a lab, for the log. */
+  /** Lifecycle events, for logging. */
   readonly onNews: (news: "created" | "erased", lab: LabCode) => void;
   readonly metrics: Metrics;
   readonly bots: Bots;
   readonly isSettling: LabOptions["isSettling"];
-  /** Null where this server is the only one: then it has every lab of the store. */
+  /** Null in a single-server deployment, where this server owns every lab. */
   readonly ownership: Pick<Ownership, "reserve" | "release"> | null;
 };
 
 const sweepEveryMs = 5_000;
-/** A page that lost its server asks for it again at least so often, and then needs a moment to connect. */
+/** Time for pages to reconnect: their longest retry interval plus connection set-up. */
 export const comesBackMs = 3_000;
 
 const notHere =
   "The server cannot find this lab at the moment: it may have been started without its data. This tab's data is safe.";
 
-/** Brings every lab of the store back to work. A lab that cannot be read is reported and left alone. */
+/** Loads the stored labs. An unreadable lab is reported and skipped. */
 export async function openLabs(given: LabsOptions): Promise<Labs> {
   const { store, clock, config, ownership } = given;
-  /** A write refused by its fencing number is no error: another server has taken the lab. */
+  /** A fenced write is not an error: another server has taken over the lab. */
   const onError: LabsOptions["onError"] = (error, lab) => {
     if (!isFenced(error)) given.onError(error, lab);
   };
   const options = { ...given, onError };
   const labs = new Map<LabCode, Lab>();
   const botHash = hashSecret(options.bots.secret);
-  /** Labs that cannot be read, and when their data ends. */
+  /** Expiry times of unreadable labs. */
   const unreadable = new Map<LabCode, number>();
   const sweeping = setInterval(sweep, sweepEveryMs);
-  /** Opening and dropping a lab may overlap: each waits here for the one before. */
+  /** Serialises `open` and `drop` per lab. */
   const turns = new Map<LabCode, Promise<void>>();
 
   const errorsOf = (code: LabCode) => (error: unknown) => onError(error, code);
@@ -128,8 +127,8 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
     };
     await store.append(created.code, [created]);
     const { code } = created;
-    // The first server that is asked for the lab takes it. A load balancer that hashes the lab's code then always
-    // finds it.
+    // Leave it unowned, so that the first server to get a request takes it. That is the one to which a load balancer
+    // hashes the code.
     if (ownership !== null) await ownership.release(code);
     else
       labs.set(

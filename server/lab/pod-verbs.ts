@@ -16,23 +16,22 @@ import type { Pod } from "../pod/pod";
 import type { Seating } from "./seating";
 import { type LabLog, podOf, seatAt } from "./state";
 
-/** What a verb did: who did not confirm it, and for `op` what the operation came to. */
+/** The sites that did not confirm a verb and, for `op`, the operation's outcome. */
 export type Done = Pick<CommandDone, "unreached"> & { readonly outcome?: Outcome };
 export type VerbAnswer = Result<Done, ApiError>;
 
-/** What is done to one pod, by the console and by a lesson alike. */
+/** A command for one pod, from the console or a lesson. */
 export type PodVerb = Exclude<CommandVerb, { do: ClassVerbName }>;
-/** These concern the whole class, whatever pods it has. */
+/** Verbs that target the lab rather than a pod. */
 export const classVerbs = [
   ...["freeze", "unfreeze", "lock", "unlock", "phase", "removeText", "restoreText"],
   ...["next", "back", "skip", "takeaway", "act", "choose", "stop", "go", "addBots"],
 ] as const satisfies readonly CommandVerb["do"][];
 type ClassVerbName = (typeof classVerbs)[number];
 
-/** Of a lab, what its verbs need. */
 type Within = { readonly log: LabLog; readonly seating: Seating };
 
-/** Carries out a verb at one pod; resolves when the tabs concerned have confirmed, or time is up. */
+/** Executes a verb on one pod. Resolves when the affected tabs confirm or time out. */
 export async function runForPod(lab: Within, pod: Pod, verb: PodVerb): Promise<VerbAnswer> {
   if (isFaultVerb(verb)) return ok({ unreached: await pod.faults.inject(verb) });
   switch (verb.do) {
@@ -117,7 +116,7 @@ async function restart(lab: Within, pod: Pod, site: SiteId): Promise<VerbAnswer>
   const incarnation = await lab.seating.incarnate(seat.seatId);
   if (incarnation === null) return ok({ unreached: [site] });
   const reply = await operate(pod, site, { do: "restart", incarnation });
-  // The site still runs under its old incarnation, which is refused from now on: the tab has to be told the new one.
+  // The site still runs under its old incarnation, which is no longer accepted, so send the tab the new one.
   if (reply.came !== "outcome") lab.seating.tellPlace(seat.seatId);
   return reached(site, reply);
 }
@@ -142,7 +141,7 @@ async function kick(lab: Within, pod: Pod, site: SiteId): Promise<VerbAnswer> {
   return ok({ unreached: [] });
 }
 
-/** Nothing that was done on purpose is left: links, clocks, disks and pauses are as they were, crashed sites start. */
+/** Undoes every injected fault (links, clocks, disks, pauses) and restarts crashed sites. */
 async function repair(lab: Within, pod: Pod): Promise<VerbAnswer> {
   const { faults } = podOf(lab.log.state(), pod.id);
   for (const { do: verb, ...fields } of repairsOf({ faults, isWhole: false, down: [] }))
@@ -157,7 +156,7 @@ async function reset(lab: Within, pod: Pod): Promise<VerbAnswer> {
   return endFaults(lab, pod);
 }
 
-/** Clears what was injected, and starts the sites that have crashed in a tab which is still there. */
+/** Clears injected faults and restarts crashed sites whose tab is still connected. */
 async function endFaults(lab: Within, pod: Pod): Promise<VerbAnswer> {
   const unreached = await pod.faults.clear();
   const isDown = ({ sockets }: SeatConnection) =>
@@ -171,7 +170,7 @@ async function endFaults(lab: Within, pod: Pod): Promise<VerbAnswer> {
   });
 }
 
-/** How a seat took an order: there was no tab, it never answered, it would not, or it did. */
+/** A seat's reply to a command. `nobody`: no tab is connected. `nothing`: a timeout or a malformed reply. */
 type Reply =
   | { readonly came: "nobody" | "nothing" }
   | { readonly came: "refusal"; readonly why: string }
@@ -182,7 +181,7 @@ const replySchema = z.discriminatedUnion("ok", [
   z.object({ ok: z.literal(false), error: z.string().max(500) }),
 ]);
 
-/** Makes a seat do something and waits for its word that it is done. */
+/** Sends a command to a seat and waits for its acknowledgement. */
 async function operate(pod: Pod, site: SiteId, order: Operate, extraMs = 0): Promise<Reply> {
   const socket = pod.connections.at(site)?.sockets.control;
   if (socket === undefined) return { came: "nobody" };

@@ -10,32 +10,32 @@ import type { Pod } from "../pod/pod";
 import { hashSecret, matchesHash, newSeatId, newSecret } from "../secrets";
 import { type LabLog, type LabState, placeOf, type SeatState, seatAt } from "./state";
 
-/** A seat as its tab learns of it, the servers for building connections left to the caller. */
+/** A claim reply, before the caller adds the ICE servers. */
 export type Claimed = Omit<ClaimReply, "iceServers">;
 
-/** Who has which seat, whose tab is there, and where each of them is now. */
+/** Assigns seats, and tracks their connected tabs and placement. */
 export type Seating = {
   /** Takes a free site, or resumes a seat; resolves once the new incarnation is durable. */
   readonly claim: (request: ClaimRequest, isBot?: boolean) => Promise<Result<Claimed, ApiError>>;
   /** Claims a bot's seat again after the bot was lost; null if it is connected after all. */
   readonly reclaimForBot: (seatId: SeatId, secret: string) => Promise<Claimed | null>;
-  /** Numbers a further start of the seat's site by the same tab; its other planes must connect anew. */
+  /** Allocates the next incarnation for a restart in the same tab. All planes but control must reconnect. */
   readonly incarnate: (seatId: SeatId) => Promise<number | null>;
-  /** Takes the seat from whoever holds it: the city is free again, and what it held is gone. */
+  /** Evicts the seat's holder, frees the city and discards its data. */
   readonly kick: (seat: SeatState) => Promise<void>;
-  /** A page has proved to hold the seat: it is told where it is, and what is in force there. */
+  /** Registers an authenticated page, and sends it its placement and the active faults. */
   readonly enter: (seatId: SeatId, socket: ControlSocket) => void;
   readonly leave: (seatId: SeatId, socketId: string, reason: string) => void;
   readonly isHere: (seatId: SeatId) => boolean;
   /** The pod in which the seat runs its site; null where it runs none. */
   readonly podOf: (seatId: SeatId) => Pod | null;
-  /** Tells a page once more where its seat is, and under which number. */
+  /** Resends a seat's placement and incarnation. */
   readonly tellPlace: (seatId: SeatId) => void;
-  /** The act has changed: tells every page its seat's new place. */
+  /** Sends every seat its new placement after a change of act. */
   readonly moveAll: () => void;
-  /** Tells a seat what concerns it alone. */
+  /** Sends a seat its private feedback. */
   readonly tellWord: (seatId: SeatId) => void;
-  /** The lab is over: every seat is told. */
+  /** Notifies every seat that the lab has ended. */
   readonly end: () => void;
 };
 
@@ -51,7 +51,7 @@ type SeatingOptions = {
   readonly onError: (error: unknown) => void;
 };
 
-/** How long a tab that is connected has to say that it still runs its seat, in ms. */
+/** Timeout of the liveness probe to a seat's current tab. */
 const probeMs = 500;
 /**
  * The same for a seat that the claim does not name. A busy tab must not lose its seat to a new one, so this outlasts
@@ -59,7 +59,7 @@ const probeMs = 500;
  */
 const patientProbeMs = 8_000;
 
-/** A seat whose page has not come by then is free again; sooner where somebody waits for it. */
+/** A claimed seat is freed if no page connects in this time, or sooner if the lab is full. */
 const unusedMs = 30_000;
 const unusedWantedMs = 5_000;
 
@@ -70,14 +70,14 @@ export function createSeating(options: SeatingOptions): Seating {
   const state = log.state;
   const { code } = state();
   const pages = new Map<SeatId, Page>();
-  /** Seats given by this server to which no page has come yet, the oldest first, and since when. */
+  /** Claim times of seats to which no page has ever connected, oldest first. */
   const unused = new Map<SeatId, number>();
   /** When each seat was claimed, until its tab connects. */
   const connecting = new Map<SeatId, number>();
   const leftAtMs = new Map<SeatId, number>();
   const seatOf = (id: SeatId) => state().seats.find((seat) => seat.seatId === id) ?? null;
 
-  /** True when the tab connected for this seat answers: it lives, and keeps the seat. */
+  /** Whether the seat's current tab answers a liveness probe. */
   async function isHeld(seat: SeatState, withinMs: number): Promise<boolean> {
     const socket = pages.get(seat.seatId)?.socket;
     if (socket === undefined) return false;
@@ -125,9 +125,7 @@ export function createSeating(options: SeatingOptions): Seating {
     return spot.ok ? take(spot.value, isBot) : spot;
   }
 
-  /**
-   * Frees seats that were claimed and to which no page has connected. Claims cost nothing, and could fill up the lab.
-   */
+  /** Frees seats that were claimed but never connected. Claims are cheap and could otherwise fill the lab. */
   function freeUnused(afterMs: number): void {
     for (const [seatId, sinceMs] of unused) {
       if (options.wallMs() - sinceMs < afterMs) return;
@@ -148,7 +146,7 @@ export function createSeating(options: SeatingOptions): Seating {
     return seat === null ? err(apiError("SEAT_EXPIRED")) : ok(replyTo(seat, secret, false));
   }
 
-  /** Gives the seat its next number; null when the seat is gone (kicked while its tab was asked). */
+  /** Allocates the seat's next incarnation. Null if the seat was kicked during the probe. */
   async function begin(seatId: SeatId, isClaim: boolean): Promise<SeatState | null> {
     const seat = seatOf(seatId);
     if (seat === null) return null;
@@ -221,8 +219,7 @@ export function createSeating(options: SeatingOptions): Seating {
       const { claimedAs } = seat;
       pages.set(seatId, { socket, claimedAs });
       connecting.delete(seatId);
-      // A page of the same claim is the same tab, back after a lost connection. Any other has lost the seat, and is
-      // told so.
+      // The same claim means the same tab has reconnected. Otherwise the previous page has been superseded.
       const isSameTab = before?.claimedAs === claimedAs;
       if (!isSameTab) end(before, "superseded");
       place(seat, socket);
@@ -261,19 +258,19 @@ function end(page: Page | undefined, why: "kicked" | "superseded" | "lab-ended")
 type FreeSite = { readonly pod: PodId | null; readonly site: SiteId; readonly isNewPod: boolean };
 type Wish = Pick<ClaimRequest, "pod" | "site">;
 
-/** The seat that a claim proves to hold, if it still exists. */
+/** The seat that the claim's credentials match, if any. */
 function provenSeat(lab: LabState, { seatId, secret }: ClaimRequest): SeatState | null {
   const seat = lab.seats.find((known) => known.seatId === seatId) ?? null;
   return seat !== null && secret !== undefined && matchesHash(secret, seat.secretHash) ? seat : null;
 }
 
-/** The place of a newcomer. Wishes are granted where they can be. */
+/** Picks a site for a new seat, honouring its preference where possible. */
 function spotFor(lab: LabState, wish: Wish): Result<FreeSite, ApiError> {
   if (lab.locked) return err(apiError("LAB_LOCKED"));
   return lab.class === null ? spotInPods(lab, wish) : spotInClass(lab, wish);
 }
 
-/** A class is one map: whoever comes is one more city on it. */
+/** With a lesson, a seat gets a city but no fixed pod. */
 function spotInClass(lab: LabState, wish: Wish): Result<FreeSite, ApiError> {
   const free = lab.sites.filter((site) => lab.seats.every((seat) => seat.site !== site));
   const site = free.find((each) => each === wish.site) ?? free[0];

@@ -14,7 +14,7 @@ import { cityOf } from "../catalogue";
 import type { LabStore } from "../store/lab-store";
 import type { LabEvent, LabEventOf, Traffic } from "./events";
 
-/** Who may run a site. */
+/** The durable record of a claimed seat. */
 export type SeatState = {
   readonly seatId: SeatId;
   /** Null in a class with a lesson: its seats are in the pod of the act under way. */
@@ -43,11 +43,11 @@ export type LabPod = {
   readonly openedAtMs: number;
   readonly cluster: Cluster;
   readonly faults: FaultState;
-  /** When pauses for a time end, per site, on the server's wall clock. */
+  /** When each site's timed pause ends, on the server's wall clock. */
   readonly resumesAtMs: Readonly<Record<string, number>>;
   readonly memory: CoordinatorMemory | null;
   readonly traffic: Traffic;
-  /** Cities that use this pod without being in it, and which of its sites each asks. */
+  /** Cities that are only clients of this pod, and the site that serves each. */
   readonly customers: readonly { readonly site: SiteId; readonly servedBy: SiteId }[];
   /** The first incarnation of each site in this pod; 1 where none is named. */
   readonly firstLives: Readonly<Record<string, number>>;
@@ -55,14 +55,14 @@ export type LabPod = {
   readonly act: string | null;
   /** The act is over. */
   readonly isClosed: boolean;
-  /** Of an act that is over: the writes that were saved, by the city that made them. */
+  /** Acknowledged writes by originating city. Set when the act ends. */
   readonly savedBy: CityCounts;
   readonly savedByStudents: CityCounts;
-  /** Of an act that is over: the sites that were unreachable when it ended. */
+  /** The sites that were unreachable when the act ended. */
   readonly missing: readonly SiteId[];
 };
 
-/** A class on its way through a lesson. */
+/** A lesson and the class's progress through it (`way`). */
 export type ClassState = { readonly lesson: Lesson; readonly way: LessonState };
 
 /** Everything durable about one lab. */
@@ -83,7 +83,7 @@ export type LabState = {
   readonly removedText: readonly string[];
   readonly pods: readonly LabPod[];
   readonly seats: readonly SeatState[];
-  /** Highest incarnation ever given in each place: a new seat there goes on counting. */
+  /** The highest incarnation issued per pod and site. A new seat there continues from it. */
   readonly incarnations: Readonly<Record<string, number>>;
   /** Null in a lab without a lesson. */
   readonly class: ClassState | null;
@@ -91,7 +91,7 @@ export type LabState = {
 
 const noTraffic: Traffic = { ratePerSec: 0, mix: { put: 50, get: 50 }, keys: ["x", "y", "z"] };
 
-/** The state that a lab's events add up to. The first must be `created`. */
+/** Rebuilds a lab's state from its events. The first must be `created`. */
 export function foldLab(events: readonly LabEvent[]): LabState {
   const [first, ...rest] = events;
   assert(first?.type === "created", "a lab's log begins with its creation");
@@ -109,7 +109,7 @@ export function createdLab(event: LabEventOf<"created">): LabState {
   };
 }
 
-/** The lab after one more event. Pure: the same events give the same lab after every restart. */
+/** Applies one event. Must stay pure, so that replay after a restart gives the same state. */
 function reduceLab(lab: LabState, event: LabEvent): LabState {
   switch (event.type) {
     case "created":
@@ -182,7 +182,7 @@ export function seatAt(lab: LabState, pod: PodId, site: SiteId): SeatState | nul
   return seatsOf(lab, pod).find((seat) => seat.site === site) ?? null;
 }
 
-/** The seats that are in a pod, or use it. */
+/** A pod's seats, both sites and clients. */
 export function seatsOf(lab: LabState, pod: PodId): readonly SeatState[] {
   const present = actPod(lab)?.id;
   return lab.seats.filter((seat) => (seat.pod ?? present) === pod);
@@ -194,7 +194,7 @@ export function actPod(lab: LabState): LabPod | null {
   return lab.class === null || last === undefined || last.isClosed ? null : last;
 }
 
-/** The site that a customer of the act's pod asks: whoever came after the act began, the nearest one. */
+/** The site that serves a client city in the current act. Latecomers get the nearest one. */
 export function servedBy(lab: LabState, city: SiteId): SiteId | null {
   const pod = actPod(lab);
   if (pod === null) return null;
@@ -202,7 +202,7 @@ export function servedBy(lab: LabState, city: SiteId): SiteId | null {
   return known ?? nearest(pod.sites.map(cityOf), cityOf(city))?.id ?? null;
 }
 
-/** Where a seat is now: in a class its city may be in the act's pod, or use it. */
+/** A seat's current placement: a site in a pod, a client of one, or waiting. */
 export function placeOf(lab: LabState, seat: SeatState): Place {
   const pod = seat.pod === null ? actPod(lab) : podOf(lab, seat.pod);
   if (pod === null) return { part: "waiting" };
@@ -253,14 +253,14 @@ function openedPod(lab: LabState, event: LabEventOf<"pod-opened">): LabPod {
   };
 }
 
-/** Replays a lesson's event. What it commands was done when it happened, and is not done again. */
+/** Applies a lesson event and ignores its commands, which the conductor runs once. */
 function conducted(running: ClassState | null, event: LessonEvent): ClassState | null {
   if (running === null) return null;
   const turn = conduct(running.lesson, running.way, event);
   return turn.ok ? { ...running, way: turn.value.state } : running;
 }
 
-/** A place that seats can hold one after the other. */
+/** Key into `incarnations`. */
 function placeName({ pod, site }: Pick<SeatState, "pod" | "site">): string {
   return `${pod ?? "class"}/${site}`;
 }
@@ -285,7 +285,7 @@ function withPod(lab: LabState, id: PodId, change: (pod: LabPod) => LabPod): Lab
   return { ...lab, pods: lab.pods.map((pod) => (pod.id === id ? change(pod) : pod)) };
 }
 
-/** A lab's state and the one way to change it. */
+/** A lab's event-sourced state. `commit` is the only way to change it. */
 export type LabLog = {
   readonly state: () => LabState;
   /**
@@ -296,7 +296,7 @@ export type LabLog = {
   readonly commit: (...events: readonly LabEvent[]) => Promise<void>;
 };
 
-/** A log that goes on from `state`, whose events are in the store already. */
+/** Continues a log from `initial`, whose events are already stored. */
 export function createLabLog(store: LabStore, initial: LabState): LabLog {
   let state = initial;
   let appended: Promise<unknown> = Promise.resolve();

@@ -2,13 +2,13 @@ import type { Redis } from "ioredis";
 import { keys } from "../store/redis";
 import { within } from "../store/redis-store";
 
-/** A server's permission to serve the labs that it has. Without it others may take them. */
+/** A server's time-limited right to serve its labs. Once it expires, other servers may take them over. */
 type Lease = {
-  /** Counted on this server's clock from when it sent the renewal, so that it ends here before it ends in Redis. */
+  /** Timed locally from when the renewal was sent, so the lease expires here before it does in Redis. */
   readonly isRunning: () => boolean;
   /**
-   * False until one lease has passed since Redis was last lost: it may have forgotten who has which lab, and the
-   * owners write that again first.
+   * False for one lease period after connecting to Redis, which may have lost ownership records. Existing owners get
+   * to rewrite them first.
    */
   readonly mayTake: () => boolean;
   readonly end: () => Promise<void>;
@@ -20,17 +20,14 @@ export type LeaseOptions = {
   /** Where the other servers reach this one. */
   readonly url: string;
   readonly onLapsed: () => void;
-  /**
-   * Called before the lease counts again after an interruption, in which others may have taken labs or Redis lost
-   * writes.
-   */
+  /** Runs before the lease resumes after an interruption, during which labs may have moved or Redis lost writes. */
   readonly afterGap: () => Promise<void>;
   readonly onError: (error: unknown) => void;
 };
 
 /**
- * Long enough for a Redis that is started again; over before the tabs of a frozen server have noticed, so that they
- * find its labs free.
+ * Long enough to survive a Redis restart. Short enough that a frozen server's labs are free by the time its tabs
+ * reconnect.
  */
 export const leaseMs = 2_000;
 const renewEveryMs = 500;
@@ -64,7 +61,7 @@ export async function createLease(options: LeaseOptions): Promise<Lease> {
     do {
       askedAt = now();
       await redis.set(keys.server(server), options.url, "PX", leaseMs);
-      // Too slow an answer would leave hardly any of the lease: ask again.
+      // A slow reply leaves too little of the lease, so renew again.
     } while (now() - askedAt > leaseMs / 2);
     // The process may have been frozen while the old lease ran out.
     lapse();
@@ -74,7 +71,7 @@ export async function createLease(options: LeaseOptions): Promise<Lease> {
     }
     endsAt = askedAt + leaseMs;
     clearTimeout(lapsing);
-    // A timer may come a moment too early.
+    // Timers can fire slightly early.
     lapsing = setTimeout(lapse, endsAt - now() + 2);
   }
 

@@ -4,9 +4,7 @@ import { keys, script } from "../store/redis";
 import { within } from "../store/redis-store";
 import { createLease, type LeaseOptions, leaseMs } from "./lease";
 
-/**
- * Who serves a lab: this server, another at `url`, or nobody, since there is no such lab or it cannot be known now.
- */
+/** Which server owns a lab. `nowhere`: it does not exist. `unknown`: the owner cannot be determined at present. */
 export type Where =
   | { readonly at: "here" }
   | { readonly at: "peer"; readonly url: string }
@@ -14,16 +12,16 @@ export type Where =
   | { readonly at: "unknown" };
 
 /**
- * Which labs this server has: it serves them while its lease runs. What it writes of one carries the fencing number
- * with which it took it, and Redis refuses that as soon as there is a higher one.
+ * The labs that this server owns while its lease is valid. Each write carries the fencing token issued when the lab
+ * was acquired, and Redis rejects it once a higher one exists.
  */
 export type Ownership = {
   readonly isLeased: () => boolean;
-  /** Finds a lab's server; where it has none, this one takes it. */
+  /** Finds a lab's owner, acquiring the lab if it has none. */
   readonly find: (lab: string) => Promise<Where>;
-  /** Takes a code for a lab that is to be made; false where there is one. */
+  /** Reserves a code for a new lab. False if it is taken. */
   readonly reserve: (lab: string) => Promise<boolean>;
-  /** Gives a lab up: the next server that is asked for it takes it. */
+  /** Releases a lab to the next server that receives a request for it. */
   readonly release: (lab: string) => Promise<void>;
   readonly fenceOf: (lab: string) => number;
   /** Gives up all labs and the lease, so that other servers can take over at once. */
@@ -31,23 +29,22 @@ export type Ownership = {
 };
 
 export type OwnershipOptions = Pick<LeaseOptions, "redis" | "url" | "onLapsed" | "onError"> & {
-  /** Goes on with a lab that is still this server's after an interruption; rejects where that is impossible. */
+  /** Resumes a lab that this server still owns after an interruption. Rejects if it cannot. */
   readonly resume: (lab: string) => Promise<void>;
-  /** Another server has the lab by now. */
+  /** Called when this server no longer owns the lab. */
   readonly onLost: (lab: string) => void;
 };
 
 const askMs = 1_000;
 const askAgainMs = 100;
 const reservedMs = 60_000;
-/** Longer than a lease: by then the lab has an owner, unless Redis cannot say so. */
+/** Longer than a lease, so the lab has an owner by then unless Redis is unavailable. */
 const findWithinMs = 4_000;
 
 /**
- * Takes a lab that nobody has. Answers `here` with the fencing number, `peer` with the owner's address, `nowhere`
- * where there is no such lab, or `wait`: the owner has missed renewals, or nobody may take labs yet. Fencing numbers
- * are milliseconds of Redis's clock, and at least one above the last, so that they rise even where Redis has lost the
- * last one.
+ * Acquires an unowned lab. Returns `here` with the fencing token, `peer` with the owner's URL, `nowhere` if the lab
+ * does not exist, or `wait` if the owner has missed renewals or takeovers are not yet allowed. A token is
+ * max(previous + 1, Redis time in ms), so tokens increase even if Redis has lost the previous one.
  */
 const takeLab = script(`
   local me, mustExist, mayTake, servers, silent = ARGV[1], ARGV[2], ARGV[3], ARGV[4], tonumber(ARGV[5])
@@ -67,7 +64,7 @@ const takeLab = script(`
   return {'here', string.format('%.0f', number)}
 `);
 
-/** Writes the owner of a lab again, in case Redis has lost it; 0 where another server has a higher fencing number. */
+/** Rewrites a lab's owner in case Redis lost it. Returns 0 if another server has a higher fencing token. */
 const holdLab = script(`
   if tonumber(redis.call('HGET', KEYS[1], 'fence') or 0) > tonumber(ARGV[2]) then return 0 end
   redis.call('HSET', KEYS[1], 'server', ARGV[1], 'fence', ARGV[2])
@@ -78,11 +75,11 @@ const releaseLab = script(`
   if redis.call('HGET', KEYS[1], 'server') == ARGV[1] then redis.call('HSET', KEYS[1], 'server', '') end
 `);
 
-/** Takes a lease for this server and, from then on, the labs that it is asked for and nobody has. */
+/** Acquires this server's lease. Labs are then acquired on demand. */
 export async function createOwnership(options: OwnershipOptions): Promise<Ownership> {
   const { redis, onError } = options;
   const me = newSecret();
-  /** The labs that this server has, and its number for each. */
+  /** Fencing tokens of the labs that this server owns. */
   const fences = new Map<string, string>();
   const finding = new Map<string, Promise<Where>>();
   const lease = await createLease({
@@ -140,7 +137,7 @@ export async function createOwnership(options: OwnershipOptions): Promise<Owners
     async reserve(lab) {
       if ((await within(askMs, redis.exists(keys.owner(lab)))) === 1) return false;
       if ((await take(lab, false))?.at !== "here") return false;
-      // The reservation expires if no lab is created. The lab's first event sets its real end.
+      // The reservation expires if no lab is created. The lab's first event sets the real expiry.
       await redis.pexpire(keys.owner(lab), reservedMs);
       return true;
     },

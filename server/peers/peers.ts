@@ -19,13 +19,13 @@ import { checkVersion, storeVersion } from "../store/version";
 import { leaseMs } from "./lease";
 import { createOwnership, type Ownership, type OwnershipOptions, type Where } from "./ownership";
 
-/** What makes a server one of several: the store that they share, and its part in who has which lab. */
+/** Multi-server support: the shared Redis store and lab ownership. */
 export type Peers = {
   readonly store: RedisStore;
   readonly join: (options: JoinOptions) => Promise<Membership>;
 };
 type Membership = Ownership & {
-  /** From now on requests and sockets for another server's lab are forwarded to it. */
+  /** Starts proxying requests and sockets to the server that owns their lab. */
   readonly forward: (
     http: Server,
     options: { readonly open: Labs["open"]; readonly metrics: Metrics },
@@ -42,10 +42,7 @@ const reachMs = 5_000;
 /** What `reconnectOnError` returns to reconnect and send the refused command again. */
 const askAgain = 2;
 
-/**
- * A primary that has become a replica still answers, and refuses every write. The address leads to its successor by
- * now, but an open connection stays where it is until somebody closes it.
- */
+/** A demoted Redis primary keeps its connections but rejects writes. Only reconnecting reaches its successor. */
 function isDemoted({ message }: Error): boolean {
   return message.includes("READONLY");
 }
@@ -59,7 +56,7 @@ export async function openPeers(redisUrl: string): Promise<Peers> {
     maxRetriesPerRequest: null,
     retryStrategy: () => 100,
     connectTimeout: 1_000,
-    // A connection that has been silent for a lease is closed: a network may be cut without any error.
+    // Close a connection that is silent for a lease period: a partition raises no error.
     socketTimeout: leaseMs,
     reconnectOnError(error) {
       if (!isDemoted(error)) return false;
@@ -81,7 +78,7 @@ export async function openPeers(redisUrl: string): Promise<Peers> {
   const store = createRedisStore(redis, (lab) => ownership?.fenceOf(lab) ?? 0);
 
   async function join({ config, port, onLost, ...options }: JoinOptions): Promise<Membership> {
-    /** A secret that proves a forwarded request. The other servers read it in Redis, beside this one's address. */
+    /** Authenticates proxied requests. Peers read it from Redis, along with this server's URL. */
     const pass = newSecret();
     const member = await createOwnership({
       ...{ ...options, redis, url: `${ownOrigin(config, port)}#${pass}` },
@@ -118,7 +115,7 @@ export async function openPeers(redisUrl: string): Promise<Peers> {
   return { store, join };
 }
 
-/** The servers of a Redis are replaced one after the other: the first of a later version marks it. */
+/** Checks the store's format version. In a rolling upgrade, the first newer server raises it. */
 async function takeVersion(redis: Redis): Promise<void> {
   const present = Number((await within(reachMs, redis.get(keys.version))) ?? 0);
   checkVersion(present, "REDIS_NEWER");
@@ -128,24 +125,21 @@ async function takeVersion(redis: Redis): Promise<void> {
 type ForwardingOptions = {
   /** Finds who serves a lab. Where that is this server, the lab is open when this resolves. */
   readonly find: (lab: string) => Promise<Where>;
-  /**
-   * A secret among the servers. A request that carries it comes from one of them, and its forwarding headers are
-   * believed.
-   */
+  /** A request with this secret comes from a peer server, so its forwarding headers are trusted. */
   readonly pass: string;
   readonly visitorOf: (request: IncomingMessage) => Visitor;
   readonly onForwarded: (kind: "request" | "socket") => void;
 };
 
 const passHeader = "x-faultline-pass";
-/** A frozen server still accepts connections, and never answers: given up after this. */
+/** A frozen server accepts connections but never responds. */
 const handshakeMs = 1_500;
 /** Longer than a command may take. */
 const answerMs = 30_000;
-/** Idle connections are closed at this end first: a request that met the other end's closing would be lost. */
+/** The proxying side closes idle connections first. A request that raced the peer's close would be lost. */
 const idleMs = 60_000;
 
-/** Of which lab a request speaks: its API, and every socket, name it in their address. */
+/** Extracts the lab code from an API or socket URL. */
 function labNamed(url = "/"): string | null {
   const lab = new RegExp(`^(?:/api/labs/|${socketPath}/?\\?(?:.*&)?lab=)([^/?&]+)`).exec(url)?.[1];
   if (lab === undefined) return null;
@@ -153,8 +147,8 @@ function labNamed(url = "/"): string | null {
 }
 
 /**
- * Stands in front of everything that listens on the web server: what speaks of another server's lab goes on to that
- * server, requests and sockets alike, so that it does not matter whom a balancer asks.
+ * Wraps the HTTP server's listeners to proxy requests and sockets to the server that owns the lab, so a load balancer
+ * may pick any server.
  */
 function forwardToOwners(http: Server, options: ForwardingOptions): void {
   const proxy = createProxyServer();
@@ -162,7 +156,7 @@ function forwardToOwners(http: Server, options: ForwardingOptions): void {
   const listeners = { request: http.listeners("request"), upgrade: http.listeners("upgrade") };
   http.removeAllListeners("request").removeAllListeners("upgrade");
 
-  /** Where a request is to be answered; what has been passed on once is not passed on again. */
+  /** Finds who should handle a request. It is proxied at most once. */
   async function whereIs(request: IncomingMessage): Promise<Where> {
     const isForwarded = request.headers[passHeader] === options.pass;
     if (isForwarded) believeForwarded(request.headers);
@@ -172,7 +166,7 @@ function forwardToOwners(http: Server, options: ForwardingOptions): void {
     return where.at === "peer" && isForwarded ? { at: "unknown" } : where;
   }
 
-  /** Tells the other server the visitor's address, for it sees only this server's. */
+  /** Proxy options, including the client's address, which the peer cannot otherwise see. */
   function onwards(url: string, request: IncomingMessage) {
     const { address, isSecure } = options.visitorOf(request);
     const { origin, hash } = new URL(url);

@@ -13,28 +13,26 @@ import type { CoordinatorHost } from "./coordinator-host";
 import type { Edge } from "./edge";
 import type { Reachability } from "./reachability";
 
-/**
- * Turns the sockets of a pod's tabs into membership: tells the coordinator, the edge and all peers who is connected.
- */
+/** Derives pod membership from socket connections and reports it to the coordinator, the edge and the peers. */
 export type Attendance = {
-  /** A socket proved to be this incarnation of this seat. */
+  /** Registers an authenticated socket. */
   readonly attach: <P extends Plane>(
     plane: P,
     seat: Omit<SeatConnection, "sockets">,
     socket: PlaneSocket<P>,
   ) => void;
   readonly detach: (plane: Plane, site: SiteId, socketId: string, reason: string) => void;
-  /** The tab starts its site once more: only its control socket goes on. */
+  /** The tab is restarting its site. Only its control socket stays open. */
   readonly reincarnate: (site: SiteId, incarnation: number) => void;
   /** Sites whose engine was running and has disconnected from the coordinator. */
   readonly crashed: () => ReadonlySet<SiteId>;
-  /** Puts out whoever holds the site, and says so to that tab. */
+  /** Notifies and disconnects the site's tab. */
   readonly expel: (site: SiteId) => void;
-  /** From now on a closed socket is not recorded as an accident: the server itself is going down. */
+  /** Stops recording closed sockets as faults, since the pod itself is shutting down. */
   readonly close: () => void;
 };
 
-/** Joins are gathered for so long: each list of peers names everybody to everybody, and a class joins all at once. */
+/** Membership changes are batched: each broadcast is quadratic in size, and a whole class joins at once. */
 const tellAfterMs = 50;
 
 type AttendanceOptions = {
@@ -43,7 +41,7 @@ type AttendanceOptions = {
   readonly coordinator: CoordinatorHost;
   readonly edge: Edge;
   readonly faults: () => FaultState;
-  /** As things are now: why two sites have no direct path; null where they may have one. */
+  /** Returns a function that says why two sites must currently use the relay, or null if they need not. */
   readonly relayedNow: () => (a: SiteId, b: SiteId) => string | null;
   readonly reachability: Reachability;
   /** The tab is gone, so what it reported no longer holds. */
@@ -56,10 +54,9 @@ function isPresent({ sockets }: SeatConnection): boolean {
   return sockets.control !== undefined && sockets.coordination !== undefined;
 }
 
-/** Creates the attendance of one pod. */
 export function createAttendance(options: AttendanceOptions): Attendance {
   const { connections, coordinator, edge, reachability } = options;
-  /** Tabs that have just come: they are told even where nothing has changed. */
+  /** Newly connected tabs, which need the peer list even if it is unchanged. */
   const fresh = new Set<SiteId>();
   /** Sites whose relay socket is gone while the others are open: only direct paths reach them. */
   const mute = new Set<SiteId>();
@@ -73,7 +70,7 @@ export function createAttendance(options: AttendanceOptions): Attendance {
     options.onChange();
   }
 
-  /** Tells every tab whom to link with, where that has changed. */
+  /** Sends each tab its peer list, if that has changed. */
   function tellPeers(): void {
     cancel = null;
     const whyRelayed = options.relayedNow();

@@ -49,10 +49,10 @@ export type Connections = {
   readonly drop: (site: SiteId) => SeatConnection | null;
 };
 
-/** A class that only reloads its pages, or whose server was started again, is back within seconds. */
+/** Well above the few seconds that a page reload or server restart takes. */
 const desertedAfterMs = 30_000;
 
-/** Whether nobody at all has been connected for a while. */
+/** Returns a check for whether the pod has had no connections for a while. */
 export function createDesertion(connections: Pick<Connections, "all">, now: () => number): () => boolean {
   let lastHereMs = now();
   return () => {
@@ -61,7 +61,6 @@ export function createDesertion(connections: Pick<Connections, "all">, now: () =
   };
 }
 
-/** Nobody is connected yet. */
 export function createConnections(): Connections {
   const seats = new Map<SiteId, SeatConnection>();
 
@@ -101,19 +100,18 @@ export function createConnections(): Connections {
   };
 }
 
-/** Closes every socket of a tab, telling it first why where there is a reason. */
+/** Closes all of a tab's sockets, first sending the reason if there is one. */
 export function closeSeat(seat: SeatConnection, why: "kicked" | "superseded" | "lab-ended" | null): void {
   if (why !== null) seat.sockets.control?.emit("over", why);
   for (const socket of Object.values(seat.sockets)) socket?.disconnect();
 }
 
-/** No tab is waited for longer than this; a command then names those that have not confirmed it. */
+/** How long a command waits for a tab before reporting it as unreached. */
 export const confirmWithinMs = 2000;
 
 /**
- * Sends the faults to every tab and resolves when all have them in force, or the time is up, to the
- * sites that did not confirm. Socket.IO keeps order, so a confirmation also proves that everything
- * sent to that tab before has arrived.
+ * Sends the faults to every tab and resolves to the sites that did not confirm in time. Socket.IO preserves order, so
+ * a confirmation also covers all earlier messages.
  */
 export async function pushFaults(
   seats: readonly SeatConnection[],
@@ -134,7 +132,7 @@ async function confirms(seat: SeatConnection, faults: FaultState): Promise<boole
   }
 }
 
-/** What the sites that answer say they hold, in this order; a closed or crashed tab is not among them. */
+/** Fetches the sites' data, in order. Closed, crashed and unresponsive tabs are omitted. */
 export async function inspectSites(
   { connections }: { readonly connections: Connections },
   sites: readonly SiteId[],

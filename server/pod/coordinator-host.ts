@@ -16,13 +16,13 @@ export type CoordinatorHost = {
   readonly setConnection: (site: SiteId, incarnation: number | null) => void;
   readonly receive: (site: SiteId, message: SiteToCoordinator) => void;
   readonly setFaults: (faults: FaultState) => void;
-  /** Operator actions: null when accepted, else one sentence why not. */
+  /** Operator actions resolve to null if accepted, or to the reason for refusal. */
   readonly configure: (cluster: Cluster) => Promise<string | null>;
   readonly promote: (site: SiteId) => Promise<string | null>;
   readonly failback: (site: SiteId) => Promise<string | null>;
   readonly rejoin: (site: SiteId) => Promise<string | null>;
   readonly reset: () => Promise<string | null>;
-  /** What the site held is gone; resolves once that is durable. */
+  /** Records that the site has lost its disk. Resolves once that is durable. */
   readonly forget: (site: SiteId) => Promise<void>;
   readonly snapshot: () => CoordinatorSnapshot;
   readonly close: () => void;
@@ -33,20 +33,20 @@ export type CoordinatorHostOptions = {
   readonly cluster: Cluster;
   readonly memory: CoordinatorMemory | null;
   readonly timing: Timing;
-  /** Resolves once the memory is on the disk; nothing that depends on it is sent before. */
+  /** Persists the coordinator's state. Messages that depend on it wait until this resolves. */
   readonly remember: (memory: CoordinatorMemory) => Promise<void>;
   readonly record: (body: TraceBody) => void;
   readonly send: (site: SiteId, message: CoordinatorToSite) => void;
   readonly onView: (view: View) => void;
-  /** Stops that incarnation of a site from outside; resolves to true once it certainly acts no more. */
+  /** Fences a site's incarnation. Resolves to true once it is known to have stopped. */
   readonly fence: (site: SiteId, incarnation: number) => Promise<boolean>;
   readonly onError: (error: unknown) => void;
   readonly isDeaf?: () => boolean;
-  /** The machine to drive; a test may give one that fails. */
+  /** Lets tests substitute the state machine. */
   readonly create?: () => Coordinator;
 };
 
-/** Starts the coordinator; after a restart of the server `memory` is what it had promised before. */
+/** Starts the coordinator. After a server restart, `memory` is its persisted state. */
 export function createCoordinatorHost(options: CoordinatorHostOptions): CoordinatorHost {
   const { timing, record, onView, onError } = options;
   const paths = createCoordinatorPaths({
@@ -109,7 +109,7 @@ type CoordinatorPaths = {
   readonly setFaults: (faults: FaultState) => void;
   readonly up: (site: SiteId, message: SiteToCoordinator) => void;
   readonly down: (site: SiteId, message: CoordinatorToSite) => void;
-  /** The coordinator has begun again: it is told anew who is connected. */
+  /** Reports all connections again after the coordinator has restarted. */
   readonly tellAll: () => void;
   readonly close: () => void;
 };
@@ -118,7 +118,7 @@ type Path = {
   readonly up: FaultPipe<SiteToCoordinator>;
   readonly down: FaultPipe<CoordinatorToSite>;
   connected: number | null;
-  /** What the coordinator was told of it last. */
+  /** The incarnation last reported to the coordinator. */
   told: number | null;
 };
 
@@ -127,7 +127,7 @@ function createCoordinatorPaths(options: {
   readonly timing: Timing;
   readonly receive: (from: SiteId, message: SiteToCoordinator) => void;
   readonly send: (to: SiteId, message: CoordinatorToSite) => void;
-  /** What the network would tell the coordinator: a connection of that incarnation, or that there is none. */
+  /** Reports a connection, or a disconnection (`null`), to the coordinator. */
   readonly tell: (site: SiteId, incarnation: number | null) => void;
 }): CoordinatorPaths {
   const { timing } = options;
@@ -149,10 +149,7 @@ function createCoordinatorPaths(options: {
     return { up, down, connected: null, told: null };
   }
 
-  /**
-   * Behind a cut the coordinator hears nothing of connections. A pulled cable is a disconnect, which it hears of at
-   * once.
-   */
+  /** A cut link hides connection changes from the coordinator. A pulled cable appears as an immediate disconnect. */
   function tell(site: SiteId, path: Path): void {
     const conditions = faults === null ? [] : conditionsOf(faults, site);
     const isPulled = conditions.some(({ pulled }) => pulled);

@@ -21,21 +21,21 @@ import type { ServerClock } from "../clock";
 import type { PlaneSocket } from "./connections";
 import type { PodTrace } from "./pod-trace";
 
-/** The world's clients: outside every site, they reach the pod through the edge's links. */
+/** Routes requests from external clients to the pod's sites, over links with injected faults. */
 export type Edge = {
   /**
-   * Routes one operation of somebody who lives in `home`, or comes from anywhere, and resolves to what the client
-   * learns, at the latest after the timeout.
+   * Routes one operation from a client in `home` (null: no location). Resolves to its outcome within the client
+   * timeout.
    */
   readonly run: (wish: WantedOperation, home: SiteId | null) => Promise<Outcome>;
-  /** What the sessions that the server drives have seen, here and inside sites. */
+  /** Consistency tokens of server-driven sessions, whether routed or run directly at a site. */
   readonly sessions: SessionTokens;
   readonly setFaults: (faults: FaultState) => void;
-  /** A site has become primary and says so on its network. */
+  /** Announces a new primary to the clients that can reach it. */
   readonly announce: (site: SiteId) => void;
-  /** The edge learns of a view when its own link to the coordinator lets it. */
+  /** Supplies a new view. Clients adopt it only once they can reach the coordinator. */
   readonly setView: (view: View) => void;
-  /** The site's edge socket is gone: what was under way there is unknown. */
+  /** The site's edge socket has closed. Its in-flight operations end as `unknown`. */
   readonly disconnected: (site: SiteId) => void;
   readonly close: () => void;
 };
@@ -45,16 +45,15 @@ type EdgeOptions = {
   readonly clock: ServerClock;
   readonly trace: PodTrace;
   readonly socketAt: (site: SiteId) => PlaneSocket<"edge"> | null;
-  /** What the site says of itself, while the coordinator hears it. */
+  /** Health check: the site's self-reported role, while its heartbeats reach the coordinator. */
   readonly ask: (site: SiteId) => SelfReport | null;
   /** The same for clients who can reach the site, even where the coordinator cannot. */
   readonly askNear: (site: SiteId) => SelfReport | null;
 };
 
-/** A client gives up after this, and knows nothing. */
+/** After this, an operation's outcome is `unknown`. */
 export const clientTimeoutMs = 5000;
 
-/** Creates the edge of one pod. */
 export function createEdge(options: EdgeOptions): Edge {
   const { sites, clock, trace, socketAt } = options;
   const tokens = createSessionTokens(() => clock.now());
@@ -73,7 +72,7 @@ export function createEdge(options: EdgeOptions): Edge {
         links.carry(home, site, request);
       },
     }),
-    // A city with a site hears what its site can hear; any other is at the edge.
+    // Clients in a site's city share its link to the coordinator. All others use the edge's.
     hears: (home) => !isSevered(faults, "coordinator", sites.includes(home) ? home : "edge"),
   });
 
@@ -141,11 +140,11 @@ export function createEdge(options: EdgeOptions): Edge {
   };
 }
 
-/** The ways from the world's clients to the sites, with the faults injected into them. */
+/** The client-to-site links, with injected faults. */
 type EdgeLinks = {
-  /** From the city where the client lives; null is the edge itself. */
+  /** Sends a request from the client's city, or from the edge itself if `home` is null. */
   readonly carry: (home: SiteId | null, site: SiteId, request: ClientRequest) => void;
-  /** What lies between a city and a site now. */
+  /** The current condition of the link between a city and a site. */
   readonly condition: (home: SiteId | null, site: SiteId, heading: "there" | "back") => LinkCondition;
   readonly setFaults: (faults: FaultState) => void;
   readonly close: () => void;
@@ -161,7 +160,7 @@ function createEdgeLinks(options: {
   readonly onAnswer: (home: SiteId | null, opId: OpId, outcome: Outcome) => void;
 }): EdgeLinks {
   const { sites, socketAt, onAnswer } = options;
-  /** By the city that they leave from, and the site that they lead to. */
+  /** Keyed by origin city, then by destination site. */
   const links = new Map<SiteId | null, Map<SiteId, Link>>();
   let faults = noFaults;
 

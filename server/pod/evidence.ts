@@ -15,27 +15,24 @@ import { createPodTrace, type PodTrace, type PodTraceOptions } from "./pod-trace
 import { createTimeline, type Timeline } from "./timeline";
 
 const interrupted = "The lab server stopped before it could forward the response.";
-/** Conflicts that pages tell; the figures count them all. */
+/** Pages list this many conflicts. The metrics count them all. */
 const conflictsShown = 5;
 /**
- * Each write has all writes of its key judged anew, 2 ms a thousand. Where a pod has many, pages are shown the last
- * verdicts for a ms a write, unless its story has taken a turn: so the end of a lesson costs what its beginning did.
+ * Each write re-evaluates all writes to its key, at 2 ms per thousand. Above this count, verdicts are cached for 1 ms
+ * per write, or until the next key event, so the cost stays flat through a lesson.
  */
 const manyWrites = 1_000;
 const verdictsLastMostMs = 5_000;
 /** A site that has sent no events for this long has none left to send. */
 const uploadIdleMs = 3_000;
 
-/** What is known of a pod: its trace, and what is read from that while it grows. */
+/** A pod's trace and the live analysis derived from it. */
 export type PodEvidence = {
   readonly trace: PodTrace;
   readonly timeline: Timeline;
-  /**
-   * Counts everything from before a restart of the server again, once, and resolves when that is done. It begins
-   * when somebody first looks: a class that never comes back costs nothing.
-   */
+  /** Replays the trace from before a server restart, once. It runs on demand, so an abandoned lab costs nothing. */
   readonly recall: () => Promise<void>;
-  /** Whether the figures are those of the whole run. */
+  /** Whether the metrics cover the whole run. */
   readonly isComplete: () => boolean;
   readonly read: () => {
     readonly figures: PodFigures;
@@ -49,18 +46,18 @@ export type PodEvidence = {
     readonly roles: ReadonlyMap<string, Role>;
     readonly nowMs: number;
   };
-  /** Saved writes that are gone, with the reason of each. */
+  /** Acknowledged writes that were lost, each with its cause. */
   readonly losses: () => ReturnType<PodWatch["losses"]>;
   readonly hasCaughtUp: PodWatch["hasCaughtUp"];
   readonly absences: PodWatch["absences"];
   /** Sites that are back from an absence, and are still uploading what they recorded during it. */
   readonly uploading: () => readonly SiteId[];
-  /** Writes saved so far, by the city that made them. */
+  /** Acknowledged writes by originating city. */
   readonly savedBy: PodWatch["savedBy"];
   readonly savedByStudents: PodWatch["savedByStudents"];
-  /** What the act that the pod plays has come to. */
+  /** The act's results so far. */
   readonly act: () => ActFigures;
-  /** Resolves when everything traced is stored; what was not counted again by then never is. */
+  /** Flushes the trace and abandons any replay in progress. */
   readonly close: () => Promise<void>;
 };
 
@@ -78,7 +75,7 @@ export function createPodEvidence(
   const cities = options.sites.map(cityOf);
   const watch = createPodWatch(cities);
   const failovers = createFailoverWatch();
-  /** What came while the events from before a restart were still being read. */
+  /** Live events buffered until the stored trace has been replayed; null afterwards. */
   let late: TraceEvent[] | null = options.summary.events > 0 ? [] : null;
   const trace: PodTrace = createPodTrace({
     ...{ ...options, onEvents },
@@ -115,15 +112,12 @@ export function createPodEvidence(
       if (event.kind === "role" && event.role === "primary") options.onPrimary(event.site as SiteId);
       if (failovers.add(event) !== null) options.metrics.count("faultline_failovers_total");
     }
-    // A saved write is news once, though it is traced at every site that it reaches.
+    // An acknowledged write triggers one urgent update, although every replica traces it.
     if (isTurningPoint || watch.lastSavedMs() !== savedMs) options.onChange();
     else options.onDrift();
   }
 
-  /**
-   * Operations at the edge that were open when the server was killed get the outcome `unknown`: no client heard an
-   * answer.
-   */
+  /** Edge operations that were in flight when the server died end as `unknown`. */
   function endInterrupted(): void {
     for (const { site, id, session, f, key, arg } of watch.unanswered()) {
       if (site !== "edge") continue;
@@ -188,13 +182,13 @@ export function createPodEvidence(
 
 const messages = new RegExp(`"kind":"(${[...plumbing].join("|")})"`);
 
-/** Goes once more through what was traced before the server was started, unless `isOver` by then. */
+/** Replays the events stored before this server started. Stops early if `isCancelled`. */
 async function recallTrace(
   { store, lab, pod, summary }: Pick<PodTraceOptions, "store" | "lab" | "pod" | "summary">,
   add: (event: TraceEvent) => void,
   isOver: () => boolean,
 ): Promise<void> {
-  // No figure needs the vector clocks either.
+  // The metrics need no vector clocks, so pass no sites.
   for await (const lines of traceLines(store, lab, pod, [])) {
     if (isOver()) return;
     for (const line of lines.split("\n")) {

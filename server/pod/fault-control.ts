@@ -7,13 +7,13 @@ import { type LabLog, podOf } from "../lab/state";
 import { type Connections, pushFaults } from "./connections";
 import type { PodTrace } from "./pod-trace";
 
-/** The faults of one pod: durable in the lab's log, in force on the server and in every tab. */
+/** A pod's injected faults: stored in the lab's log, and enforced on the server and in every tab. */
 export type FaultControl = {
-  /** Puts what the log says in force on the server: the pod starts, perhaps after a restart. */
+  /** Applies the logged faults on the server when the pod starts. */
   readonly begin: () => void;
-  /** Records a fault verb, puts it in force on the server and in every tab; resolves to who did not confirm. */
+  /** Records and applies a fault. Resolves to the sites that did not confirm it. */
   readonly inject: (verb: FaultVerb) => Promise<readonly SiteId[]>;
-  /** The same for everything at once: no injected fault is left, clocks and pauses included. */
+  /** Clears all faults, including clock skew and pauses. Resolves as `inject` does. */
   readonly clear: () => Promise<readonly SiteId[]>;
   readonly close: () => void;
 };
@@ -24,7 +24,7 @@ type FaultControlOptions = {
   readonly clock: ServerClock;
   readonly trace: PodTrace;
   readonly connections: Connections;
-  /** What the server carries of this pod. */
+  /** Server-side transports that enforce faults. */
   readonly carriers: readonly { readonly setFaults: (faults: FaultState) => void }[];
   readonly onChange: () => void;
   readonly onError: (error: unknown) => void;
@@ -33,10 +33,10 @@ type FaultControlOptions = {
 export function createFaultControl(options: FaultControlOptions): FaultControl {
   const { id, log, clock, trace, connections, carriers } = options;
   const state = () => podOf(log.state(), id);
-  /** Pauses that end by themselves. */
+  /** Cancel functions for the timers that end timed pauses. */
   const resumes = new Map<SiteId, () => void>();
 
-  /** Puts the present faults in force here at once, and in the tabs as fast as they confirm. */
+  /** Applies the current faults on the server and pushes them to the tabs. */
   function enforce(): Promise<readonly SiteId[]> {
     const { faults } = state();
     for (const carrier of carriers) carrier.setFaults(faults);
@@ -84,7 +84,7 @@ export function createFaultControl(options: FaultControlOptions): FaultControl {
   };
 }
 
-/** Notes in the trace what somebody has ordered, fields that are undefined left out. */
+/** Traces an operator command, omitting undefined fields. */
 export function recordOrder(trace: PodTrace, verb: string, fields: object): void {
   const given = JSON.parse(JSON.stringify(fields)) as Json;
   trace.record("coordinator", { kind: "fault", verb, fields: given, cause: "planned" });

@@ -6,16 +6,15 @@ import type { ServerClock } from "../clock";
 import { chunkOf, countEvents, type LabStore, type TraceChunk, type TraceSummary } from "../store/lab-store";
 import { createTestimony, type TestimonyOptions } from "./testimony";
 
-/** The evidence of one pod: what its seats report of themselves, and what the server saw. */
+/** A pod's trace: events reported by its seats and observed by the server. */
 export type PodTrace = {
-  /** Records what the server itself observed, as the coordinator or as the world's clients. */
+  /** Records an event of the coordinator or the edge. */
   readonly record: (site: Outsider, body: TraceBody) => void;
   /**
-   * Stores a seat's batch and resolves to the highest event number (`e`) that is stored of this site: the seat may
-   * forget everything up to there. Events that are stored already are skipped. An empty batch asks for the highest
-   * number received. Null refuses numbers that jump ahead by more than a seat can have waiting: once they were
-   * stored, the honest numbers of whoever runs this site next would be skipped as known. `rows`: the vector
-   * clocks of the events, where they do not bring their own.
+   * Stores a seat's batch, skipping duplicates. Resolves to the site's highest stored event number (`e`), up to which
+   * the seat may discard. An empty batch queries the highest number received. Resolves to null if the numbers jump
+   * further than a seat can buffer: storing them would make the next holder's real events look like duplicates.
+   * `rows` holds the vector clocks of events that carry none.
    */
   readonly accept: (
     site: SiteId,
@@ -24,7 +23,7 @@ export type PodTrace = {
   ) => Promise<number | null>;
   /** Ms since the pod began. */
   readonly nowMs: () => number;
-  /** Writes what waits. */
+  /** Writes pending events. */
   readonly flush: () => Promise<void>;
   readonly close: () => Promise<void>;
 };
@@ -38,47 +37,43 @@ export type PodTraceOptions = Omit<TestimonyOptions, "knowsSinceMs"> & {
   readonly summary: TraceSummary;
   readonly onEvents: (events: readonly TraceEvent[]) => void;
   readonly onError: (error: unknown) => void;
-  /**
-   * The figures of the whole run, which outlive events that are trimmed; null until they are known, and nothing may
-   * be trimmed.
-   */
+  /** Totals for the whole run, which outlive trimmed events. Nothing is trimmed while this returns null. */
   readonly counted: () => Counted | null;
   /** Most events kept; `limits.traceEventsPerPod` unless a test wants fewer. */
   readonly keep?: number;
 };
 
-/** Events are written together: many at once take a tenth of the room that one by one they would. */
+/** Batched events compress to a tenth of their size. */
 const flushEveryMs = 500;
 /**
- * The largest jump in event numbers that is accepted: what a seat may have waiting when the server loses its last
- * moments.
+ * The largest accepted jump in event numbers: what a seat may have buffered when the server loses its latest writes.
  */
 const numbersAheadMost = 20_000;
 /**
- * While the store refuses writes, at most so many events wait here: then seats keep theirs, and the oldest are
+ * Buffer limit while the store rejects writes. Beyond it, seats retain their own events and the oldest here are
  * dropped.
  */
 const waitingMost = 20_000;
 
-/** Collects events and writes them in batches, off the path of everything live. */
+/** Buffers events and writes them in batches, off the critical path. */
 export function createPodTrace(options: PodTraceOptions): PodTrace {
   const { store, lab, pod, clock } = options;
   const keep = options.keep ?? limits.traceEventsPerPod;
   const nowMs = () => clock.wall() - options.openedAtMs;
   const testimony = createTestimony({ ...options, knowsSinceMs: nowMs() });
-  /** The highest number of each site that has come, and of those that are stored. */
+  /** Each site's highest event number received (`lastE`) and stored (`storedE`). */
   const lastE = new Map(Object.entries(options.summary.lastE));
   const storedE = new Map(lastE);
-  /** Sites that have told something since this server began. */
+  /** Sites that have sent a batch since this server started. */
   const heard = new Set<SiteId>();
   let held = options.summary.events;
   let waiting: TraceChunk[] = [];
   let eventsWaiting = 0;
-  /** The trace says already that its oldest events were trimmed. */
+  /** Whether the note for the upcoming trim has been recorded. */
   let isNoted = false;
   let written: Promise<void> = Promise.resolve();
   let next = createTurn();
-  // After a start all pods begin at once: each writes at a moment of its own, or together they hold up every heartbeat.
+  // Stagger the flushes. All pods open together at start-up, and simultaneous writes would delay heartbeats.
   let flushing = setTimeout(flushAgain, flushEveryMs * Math.random());
 
   function add(events: readonly TraceEvent[], rows?: readonly RowText[]): void {
@@ -141,10 +136,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
     isNoted = false;
   }
 
-  /**
-   * Before the oldest events are trimmed, a note records the figures of all so far: a restarted server counts on from
-   * there.
-   */
+  /** Records the totals in a note before trimming, so that a restarted server can continue from them. */
   function noteIfFull(): boolean {
     if (isNoted) return true;
     const counted = held + eventsWaiting > keep ? options.counted() : null;
@@ -157,7 +149,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
 
   return {
     record,
-    // Not async: that would hold the events until they are stored, and let them outlive a dozen collections of garbage.
+    // Not async: that would retain the events until they are stored, through a dozen garbage collections.
     accept(site, events, rows = []) {
       const last = lastE.get(site) ?? 0;
       if (events.some(({ e }) => e > last + numbersAheadMost)) return Promise.resolve(null);
@@ -184,7 +176,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
   };
 }
 
-/** As many of the last chunks as may wait. */
+/** The newest chunks that fit in the buffer. */
 function latest(chunks: readonly TraceChunk[]): TraceChunk[] {
   let events = 0;
   const first = chunks.findLastIndex((chunk) => {
@@ -194,7 +186,7 @@ function latest(chunks: readonly TraceChunk[]): TraceChunk[] {
   return chunks.slice(first + 1);
 }
 
-/** The events after number `last`, each number once and rising: a batch is a tab's word, not a promise. */
+/** Keeps events with strictly increasing numbers after `last`, since a tab's batch is untrusted. */
 function firstOfEach(events: readonly TraceEvent[], last: number): readonly TraceEvent[] {
   let highest = last;
   return events.filter(({ e }) => {
@@ -204,7 +196,7 @@ function firstOfEach(events: readonly TraceEvent[], last: number): readonly Trac
   });
 }
 
-/** The next writing, for those who wait for it. */
+/** A promise (`came`) and its resolver (`come`). */
 function createTurn(): { readonly came: Promise<void>; readonly come: () => void } {
   let come = (): void => {};
   const came = new Promise<void>((resolve) => {

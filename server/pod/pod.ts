@@ -39,7 +39,7 @@ import type { Timeline } from "./timeline";
 import { createTraffic, type TrafficSource } from "./traffic";
 import { watchAbility } from "./write-availability";
 
-/** One cluster at work: its coordinator, its links as the server carries them, and its evidence. */
+/** One running cluster: its coordinator, server-side links and trace. */
 export type Pod = {
   readonly id: PodId;
   readonly connections: Connections;
@@ -54,27 +54,27 @@ export type Pod = {
   readonly recall: PodEvidence["recall"];
   readonly isComplete: PodEvidence["isComplete"];
   readonly nextOpId: ReturnType<typeof createOpNumbers>;
-  /** What a seat says of itself; `null` once its tab is gone. */
+  /** Stores a seat's latest status report; `null` once its tab is gone. */
   readonly setReport: (site: SiteId, report: SeatReport | null) => void;
   readonly faults: Pick<FaultControl, "inject" | "clear">;
   readonly picture: () => PodPicture;
-  /** Every site is there, and writes can be saved. */
+  /** Whether every site is running and writes can succeed. */
   readonly isAtWork: () => boolean;
-  /** For how long no site has been able to save a write; 0 while one can. */
+  /** How long writes have been unavailable; 0 while they are available. */
   readonly downForMs: () => number;
   /** Sites whose record is incomplete: they are unreachable, or have only just returned. */
   readonly missing: () => readonly SiteId[];
-  /** The sites that run now. One that is busy merging may have been called dead, and is among them. */
+  /** The running sites, including any declared dead while busy merging. */
   readonly awake: () => readonly SiteId[];
-  /** Each of them has told that it has what was written up to this moment of the wall clock. */
+  /** Whether every running site has reported all writes up to this wall-clock time. */
   readonly hasCaughtUp: (wallMs: number) => boolean;
-  /** Saved writes that are gone, with the reason of each. */
+  /** Acknowledged writes that were lost, each with its cause. */
   readonly losses: PodEvidence["losses"];
   readonly lostWrites: () => number;
-  /** Writes saved so far, by the city that made them. */
+  /** Acknowledged writes by originating city. */
   readonly savedBy: PodEvidence["savedBy"];
   readonly savedByStudents: PodEvidence["savedByStudents"];
-  /** What the act that the pod plays has come to so far. */
+  /** The act's results so far. */
   readonly act: () => ActFigures;
   readonly close: () => Promise<void>;
 };
@@ -85,13 +85,13 @@ export type PodOptions = {
   readonly store: LabStore;
   readonly clock: ServerClock;
   readonly summary: TraceSummary;
-  /** Something has happened that pages show. */
+  /** Called on a change that pages should show promptly. */
   readonly onChange: () => void;
-  /** Figures that change all the time have changed: pages need not hear of it at once. */
+  /** Called on a routine change in metrics, which can wait for the next broadcast. */
   readonly onDrift: () => void;
   readonly onError: (error: unknown) => void;
   readonly metrics: Metrics;
-  /** The server has only just been started: pages that were connected before are on their way back. */
+  /** True just after start-up, while pages are still reconnecting. */
   readonly isSettling: () => boolean;
 };
 
@@ -130,7 +130,7 @@ export function createPod(options: PodOptions): Pod {
     options.onDrift();
   }
 
-  /** A site knows more of itself than the coordinator, which may not hear it. */
+  /** Prefers the role in the site's own trace, since the coordinator may be partitioned from it. */
   function selfReportNear(site: SiteId): SelfReport | null {
     if (siteCondition(state().faults, site).paused) return null;
     const belief = coordinator.snapshot().sites.find((each) => each.site === site);
@@ -241,7 +241,7 @@ function botsOf(lab: LabState, id: PodId): ReadonlySet<SiteId> {
   return new Set(seatsOf(lab, id).flatMap(({ site, isBot }) => (isBot ? [site] : [])));
 }
 
-/** Everybody who uses a pod without being in it, latecomers too. */
+/** Maps each client-only city, including latecomers, to the site that serves it. */
 function customersOf(lab: LabState, id: PodId): ReadonlyMap<SiteId, SiteId> {
   const { sites } = podOf(lab, id);
   const outside = seatsOf(lab, id).filter(({ site }) => !sites.includes(site));
@@ -253,7 +253,7 @@ function customersOf(lab: LabState, id: PodId): ReadonlyMap<SiteId, SiteId> {
   );
 }
 
-/** The coordinator with what it has of the world: sockets, its memory in the log, and fencing from outside. */
+/** Wires the coordinator to the sockets, the lab's log and node fencing. */
 function startCoordinator(
   { log, id, clock, onChange, onError, isSettling }: PodOptions,
   { connections, trace, edge }: Pick<Pod, "connections" | "trace" | "edge">,
@@ -280,14 +280,14 @@ function startCoordinator(
   return coordinator;
 }
 
-/** Who leads by the coordinator's word; null where the sites decide that, and the view only repeats them. */
+/** The epoch and primary assigned by the coordinator. Null if it does not choose the primary. */
 export function decidedReign({ memory }: LabPod): Pick<View, "epoch" | "primary"> | null {
   if (memory === null) return { epoch: 0, primary: null };
   const { cluster } = memory.view;
   return cluster.mode === "active-passive" && !isDecidedBySites(cluster) ? memory.view : null;
 }
 
-/** What a site last said of itself; nothing, once a heartbeat of it is overdue: a paused tab answers no check. */
+/** A site's last self-report. Null once its heartbeat is overdue, since a paused tab would fail a health check. */
 function selfReportOf({ sites, view }: CoordinatorSnapshot, site: SiteId): SelfReport | null {
   const belief = sites.find((each) => each.site === site);
   const { heartbeatMs } = view.cluster.detector;
@@ -297,9 +297,9 @@ function selfReportOf({ sites, view }: CoordinatorSnapshot, site: SiteId): SelfR
 }
 
 /**
- * Why two sites of a pod speak through the lab; null where they may have a direct path. In a large pod each
- * site has them to its neighbours in the order of the members: there lie the other copies of its keys, and
- * whoever comes to lead has a dozen quick copies. Both ends come to the same answer.
+ * Why two sites must use the relay, or null if they may connect directly. In a large pod, a site connects directly
+ * only to its ring neighbours. They hold the other replicas of its keys, and any primary gets a dozen fast replicas.
+ * Symmetric in `a` and `b`.
  */
 export function whyRelayed(
   a: SiteId,
@@ -315,9 +315,8 @@ export function whyRelayed(
 }
 
 /**
- * Numbers the operations of sessions that live on the server. Ids name operations for ever, so after
- * a restart numbering goes on above whatever was given before: from the pod's age in milliseconds,
- * for no session asks for more than one operation in each.
+ * Generates operation ids for server-side sessions. Ids must stay unique across restarts, so numbering starts at the
+ * pod's age in ms: no session issues more than one operation per ms.
  */
 function createOpNumbers(podAgeMs: number): (session: SessionId) => OpId {
   const first = Math.floor(podAgeMs);

@@ -5,10 +5,7 @@ import type { SeatState } from "../lab/state";
 import type { Connections } from "./connections";
 import type { PodTrace } from "./pod-trace";
 
-/**
- * Which tabs the server can really reach, whatever faults are injected. Records each absence in the trace
- * (`lib/history/outages/absences.ts`).
- */
+/** Tracks which tabs the server can really reach, regardless of injected faults, and traces each absence. */
 export type Reachability = {
   /** A heartbeat or a trace batch arrived from the site. */
   readonly heard: (site: SiteId) => void;

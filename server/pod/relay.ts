@@ -5,7 +5,7 @@ import { createTokenBucket, type TokenBucket } from "../rate-limits";
 
 /** Carries opaque frames between seats that have no direct path. */
 export type FrameRelay = {
-  /** Hands a frame on, now or when the pair's share of the wire allows; null, or the name of why it is dropped. */
+  /** Delivers a frame as soon as the pair's bandwidth limit allows. Returns the reason if it is dropped, else null. */
   readonly forward: (from: SiteId, to: SiteId, bytes: number, deliver: () => void) => RelayDrop | null;
   readonly setFaults: (faults: FaultState) => void;
   readonly close: () => void;
@@ -24,9 +24,8 @@ type Lane = {
 };
 
 /**
- * Cuts and pulled cables are enforced here, at delivery too; delay and loss are the tabs' own fault
- * layers' work and are not applied twice. Each pair has its own bytes a second: frames over it wait
- * in order, for a lost frame would break a stream.
+ * Enforces cuts and pulled cables at both send and delivery. Delay and loss are applied by the tabs. Frames over a
+ * pair's bandwidth limit are queued in order, since dropping one would break a stream.
  */
 export function createRelay(options: { readonly faults: FaultState; readonly timing: Timing }): FrameRelay {
   const { timing } = options;

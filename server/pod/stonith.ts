@@ -6,7 +6,6 @@ import type { SiteId } from "../../lib/protocol/ids";
 import type { TraceBody } from "../../lib/protocol/trace";
 import { type Connections, confirmWithinMs } from "./connections";
 
-/** What stopping a site from outside needs to know and to use. */
 type StonithOptions = {
   readonly connections: Connections;
   readonly timing: Timing;
@@ -43,7 +42,7 @@ export function createStonith({ connections, timing, faults, cluster, record }: 
     return fencing.includes("lease-request") && timing.now() - since >= detector.timeoutMs;
   }
 
-  /** Resolves to true once that incarnation of the site certainly acts no more. */
+  /** Resolves to true once that incarnation is known to have stopped. */
   return async (site: SiteId, incarnation: number): Promise<boolean> => {
     const state = faults();
     const ways = [linkCondition(state, "coordinator", site), linkCondition(state, site, "coordinator")];

@@ -10,25 +10,24 @@ import { cityOf, listOf } from "../../lib/protocol/words";
  * the trace says why.
  */
 type Testimony = {
-  /** An event that the server recorded itself: others are checked against it. */
+  /** Registers a trusted event that the server recorded itself. */
   readonly know: (event: TraceEvent) => void;
-  /** The events of a seat that are believed, with one note in place of all others. */
+  /** Returns a seat's valid events, plus one note in place of any rejected ones. */
   readonly hear: (site: SiteId, events: readonly TraceEvent[]) => readonly TraceEvent[];
 };
 
 type Story = Extract<TraceEvent, { readonly id: string }>;
 
-/** Operations and epochs remembered for comparing; what is older is believed. */
+/** How many operations and epochs are retained for cross-checks. Older ones are not checked. */
 const remembered = 20_000;
-/** What a page shows of a seat's own words. */
+/** Length limit for seat-supplied text that pages display. */
 const wordsMost = 500;
 
 export type TestimonyOptions = {
-  /** The sites of the pod. */
   readonly sites: readonly SiteId[];
-  /** The present reign by the coordinator's word; null where it does not decide who leads. */
+  /** The epoch and primary assigned by the coordinator. Null if it does not choose the primary. */
   readonly reign: () => Pick<View, "epoch" | "primary"> | null;
-  /** When this server process began, in the pod's time: of what happened earlier it may not know. */
+  /** When this server process started, in pod time. Earlier events may be unknown to it. */
   readonly knowsSinceMs: number;
 };
 
@@ -36,7 +35,7 @@ export function createTestimony(options: TestimonyOptions): Testimony {
   const leaders = createRecent<number, string>(remembered);
   /** The site that reported an operation first; null once a second one has confirmed it. */
   const tellers = createRecent<string, string | null>(remembered);
-  /** The site that was believed to have accepted a write. */
+  /** The site whose `append` of each write passed validation. */
   const authors = createRecent<string, string>(remembered);
   /** The last operation that each session of the edge has begun. */
   const begun = new Map<string, number>();
@@ -47,7 +46,7 @@ export function createTestimony(options: TestimonyOptions): Testimony {
     else if (first !== null && first !== by) tellers.set(op, null);
   }
 
-  /** Why this cannot be so; null where nothing speaks against it. */
+  /** Why the event is invalid, or null. */
   function objection(event: TraceEvent): string | null {
     const { site } = event;
     switch (event.kind) {
@@ -60,7 +59,7 @@ export function createTestimony(options: TestimonyOptions): Testimony {
       case "append":
         return reignObjection(site, event.position.epoch);
       case "discard":
-        // Where every site took writes, one that was cut off gives up its own in the epoch of the system after.
+        // After a switch from active-active, a partitioned site discards its own writes under the new epoch.
         if (authors.get(event.op) === site) return null;
         return tellers.get(event.op) === null || reignObjection(site, event.position.epoch) === null
           ? null
@@ -105,7 +104,7 @@ export function createTestimony(options: TestimonyOptions): Testimony {
   return {
     know(event) {
       if (event.kind === "view") {
-        // Where many write, or the sites decide, two may rightly lead in one epoch.
+        // In active-active mode, or when the sites elect, an epoch can legitimately have two primaries.
         if (event.primary !== null && options.reign() !== null) leaders.set(event.epoch, event.primary);
         else leaders.forget(event.epoch);
       } else if (event.kind === "invoke") {
@@ -127,7 +126,7 @@ export function createTestimony(options: TestimonyOptions): Testimony {
         why.add(against);
         return false;
       });
-      // The last one's number, so that the highest number told is also the highest one held.
+      // The note takes the last rejected event's number, so the highest number stored matches the highest sent.
       const last = refused.at(-1);
       if (last === undefined) return believed.map(inFewWords);
       const text = `${cityOf(site)} contradicts the others, so ${refused.length} of its events were ignored: ${listOf([...why])}.`;
@@ -150,7 +149,7 @@ function stampOf({ site, e, vc, atMs, errMs, wallMs, hlc }: TraceEvent) {
   return { site, e, vc, atMs, errMs, wallMs, hlc };
 }
 
-/** Pages keep and show these sentences: they may not grow with somebody's wish to be seen. */
+/** Truncates seat-supplied text, which every page retains and displays. */
 function inFewWords(event: TraceEvent): TraceEvent {
   if (event.kind === "role" && event.reason.length > wordsMost)
     return { ...event, reason: event.reason.slice(0, wordsMost) };

@@ -1,28 +1,28 @@
 import { isOutsider } from "../../lib/protocol/ids";
 import type { TraceEvent, TraceKind } from "../../lib/protocol/trace";
 
-/** Who is told of it; each at a pace of its own. */
+/** Recipients of the timeline. Each group is updated at its own rate. */
 export type Audience = "operators" | "seats";
 
-/** The pod's story as pages tell it: the turning points, and a sample of what its clients got. */
+/** The event feed shown on pages: key events, and a sample of client outcomes. */
 export type Timeline = {
-  /** True where one of them is a turning point. */
+  /** Returns whether any of them is a key event. */
   readonly add: (events: readonly TraceEvent[]) => boolean;
-  /** What has come since this audience was told last, oldest first. */
+  /** Drains the events not yet sent to this audience, oldest first. */
   readonly take: (audience: Audience) => readonly TraceEvent[];
-  /** The turning points of the last while, for a page that opens late. */
+  /** Recent key events, for a page that has just connected. */
   readonly recent: (audience: Audience) => readonly TraceEvent[];
 };
 
 const turningPoints: readonly TraceKind[] = ["role", "view", "detect", "fault", "discard", "note"];
 const completions: readonly TraceKind[] = ["ok", "fail", "unknown"];
-/** Events kept for late pages, of the server and of each site: a site that reports a flood displaces only its own. */
+/** Retention is per source, so a flooding site displaces only its own events. */
 const mostOfServer = 200;
 const mostOfSite = 30;
 const recentMax = 300;
-/** An event goes to every page of the class: one that is longer is only in the trace. */
+/** Longer events are not broadcast. They appear only in the trace. */
 const longestChars = 4_000;
-/** Each time at most these many completed operations are shown. */
+/** Maximum completed operations per broadcast. */
 const sampleMax = 5;
 
 /**
@@ -37,7 +37,6 @@ const isFor: Readonly<Record<Audience, (event: TraceEvent) => boolean>> = {
 /** The latest events of each site. */
 type Told = Map<string, readonly TraceEvent[]>;
 
-/** Creates a timeline. */
 export function createTimeline(): Timeline {
   const kept: Told = new Map();
   const news: Readonly<Record<Audience, News>> = {
@@ -61,7 +60,7 @@ export function createTimeline(): Timeline {
   };
 }
 
-/** What one audience has not been told yet. */
+/** Events not yet sent to one audience. */
 type News = {
   readonly add: (event: TraceEvent, isPoint: boolean) => void;
   readonly take: () => readonly TraceEvent[];

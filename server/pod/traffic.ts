@@ -5,28 +5,28 @@ import type { Operation } from "../../lib/protocol/operation";
 import type { WantedOperation } from "../../lib/runtime/clients";
 import type { Traffic } from "../lab/events";
 
-/** The load of the world's clients: open loop, so a slow cluster does not slow its clients down. */
+/** Generates background traffic. It is open loop, so a slow cluster does not slow its clients. */
 export type TrafficSource = {
   readonly set: (traffic: Traffic) => void;
-  /** While frozen the clients rest. */
+  /** Suspends or resumes the traffic. */
   readonly setFrozen: (frozen: boolean) => void;
   readonly close: () => void;
 };
 
-/** Operations under way at most; more would only measure the queue. */
+/** Maximum operations in flight. More would only measure the queue. */
 const openOpsMax = 1000;
 const desertedCheckMs = 1_000;
 
 /**
- * Starts the clients of one pod, one session a site, who lives in its city. `firstNumber` starts their numbering, above
- * everything numbered before a restart of the server; every put writes a value of its own.
+ * Runs one client session in each site's city. `firstNumber` must exceed all operation numbers from before a server
+ * restart. Every put writes a unique value.
  */
 export function createTraffic(options: {
   readonly sites: readonly SiteId[];
   readonly timing: Timing;
   readonly firstNumber: number;
   readonly run: (wish: WantedOperation, home: SiteId | null) => Promise<unknown>;
-  /** The class has gone home: nobody is left to be asked, nor to look. */
+  /** Traffic stops while this is true, since no seats are connected. */
   readonly isDeserted: () => boolean;
 }): TrafficSource {
   let traffic: Traffic | null = null;

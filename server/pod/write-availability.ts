@@ -1,9 +1,9 @@
 import type { TraceBody } from "../../lib/protocol/trace";
 
-/** Looks whether any site can save a write, and traces when that changes: a stopwatch runs by it. */
+/** Polls whether any site can accept a write, and traces each change. This drives the downtime stopwatch. */
 export function watchAbility(options: {
   readonly whyNobodyWrites: () => string | null;
-  /** False until a site has told of itself: then nobody knows. */
+  /** False until a site has sent a status report. */
   readonly isKnown: () => boolean;
   readonly record: (body: TraceBody) => void;
 }): { readonly downForMs: () => number; readonly close: () => void } {

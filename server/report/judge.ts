@@ -9,21 +9,21 @@ import { canonicalJson } from "../../lib/kernel/json";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { openForRules } from "../../lib/sandbox/for-rules";
 
-/** What the server knows of a run besides its trace. `more` goes into the report as it is. */
+/** Report inputs other than the trace. `more` is copied into the report unchanged. */
 export type KnownOfRun = Omit<RunEvidence, "events" | "digest" | "isProvisional"> & {
-  /** Sites that are connected, and so still have something to tell. */
+  /** Connected sites, which may still have events to upload. */
   readonly running: readonly string[];
   readonly more: object;
 };
 
-/** Reads a trace piece by piece, and then judges it. It works in a thread of its own (`report-worker.js`). */
+/** Reads a trace in chunks and builds its report. Runs in the report worker. */
 export function createJudge() {
   const events: TraceEvent[] = [];
   return {
     read(lines: string): void {
       for (const line of lines.split("\n")) if (line !== "") events.push(JSON.parse(line));
     },
-    /** Loads the sandbox where the class merges with functions of its own; `report` needs it. */
+    /** Loads the sandbox if the class uses custom merge functions. Call it before `report`. */
     prepare: ({ config }: KnownOfRun) => openForRules(config.app.rules),
     /** The report, written as JSON here so that the server's own thread has nothing to serialise. */
     report({ running, more, ...known }: KnownOfRun): string {
@@ -46,9 +46,8 @@ export function createJudge() {
 const silentMs = 3_000;
 
 /**
- * The server's own events are there at once, those of a site arrive in batches. At the end of a trace there would be
- * answers to writes whose beginning has not arrived. So the answers after the last event of the slowest connected
- * site are left out.
+ * Drops completions later than the slowest connected site's last event. Server events are recorded at once but site
+ * events arrive in batches, so the tail would otherwise acknowledge writes that no site has reported.
  */
 function toldByAll(
   events: readonly TraceEvent[],

@@ -8,15 +8,15 @@ import type { Pod } from "../pod/pod";
 import { type LabStore, traceLines } from "../store/lab-store";
 import type { KnownOfRun } from "./judge";
 
-/** The report of a pod as JSON, with the members of `more` in it. */
+/** Builds a pod's report as JSON, with `more` merged in. */
 type LiveReports = (lab: Lab, pod: Pod, more: object) => Promise<Uint8Array>;
 
-/** Megabytes that the judge of the longest trace needs, with room to spare; one who needs more fails alone. */
+/** Worker heap limit, ample for the longest trace. Exceeding it fails only that report. */
 const memoryMost = 1_500;
 
 /**
- * What a pod's run has come to so far, from the same evidence as a simulated run's: its trace, and what the sites that
- * answer hold now. One report at a time: the others wait, so that many teachers fill no more memory than one.
+ * Reports on a live pod from the same inputs as a simulated run: its trace and the sites' current data. Reports are
+ * built one at a time to bound memory.
  */
 export function createLiveReports(store: LabStore): LiveReports {
   let last: Promise<unknown> = Promise.resolve();
@@ -40,7 +40,7 @@ async function makeReport(store: LabStore, lab: Lab, pod: Pod, more: object): Pr
   const [report] = await Promise.all([answer, tellAll()]);
   return report;
 
-  /** The trace goes there as text: to read it here would hold up every heartbeat. */
+  /** Sends the trace as text, since parsing it on this thread would delay heartbeats. */
   async function tellAll(): Promise<void> {
     const members = podOf(lab.state(), pod.id).sites;
     const sites = await inspectSites(pod, members);
@@ -49,7 +49,6 @@ async function makeReport(store: LabStore, lab: Lab, pod: Pod, more: object): Pr
   }
 }
 
-/** A lab that goes on has no expectations. */
 function knownOf(lab: Lab, pod: Pod, sites: readonly SiteAtEnd[], more: object): KnownOfRun {
   const { view } = pod.coordinator.snapshot();
   const running = pod.connections.all().filter(({ sockets }) => sockets.coordination !== undefined);

@@ -1,9 +1,9 @@
 import { parentPort } from "node:worker_threads";
 import { tsImport } from "tsx/esm/api";
 
-// A thread of its own: reading and judging a long trace takes seconds, in which no heartbeat could be answered. It is
-// sent the trace in pieces, then what else is known, and answers with the report as JSON. Plain JavaScript, since a
-// thread's first file is loaded before anything that reads TypeScript.
+// Analysing a long trace takes seconds and would block heartbeats, so it runs in a worker. It receives the trace in
+// chunks, then the run's metadata, and replies with the report as JSON. This is plain JavaScript because a worker's
+// entry file loads before the TypeScript loader.
 const { createJudge } = await tsImport("./judge.ts", import.meta.url);
 const judge = createJudge();
 parentPort?.on("message", async (message) => {

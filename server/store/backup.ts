@@ -23,8 +23,8 @@ const versionSchema = z.tuple([z.object({ user_version: z.int() })]);
 const soundSchema = z.tuple([z.object({ quick_check: z.literal("ok") })]);
 
 /**
- * Copies every lab as it is at this moment into `file`, which must not exist. It reads only, so the server goes on
- * writing; a copy that was interrupted never has the file's name.
+ * Writes a consistent backup to `file`, which must not exist. The server may keep running. An interrupted backup
+ * never appears under that name.
  */
 export function backUp(dataDir: string, file: string): void {
   const source = join(dataDir, "faultline.db");
@@ -48,8 +48,8 @@ function withCopy(source: string, folder: string, use: (copy: string) => void): 
 }
 
 /**
- * Puts a copy in the place of what the data folder holds, and returns the folder in which that is kept, or null
- * where there was nothing. Throws `SQLITE_BUSY` while a server uses the folder.
+ * Replaces the database with a backup. Returns the folder holding the previous data, or null if there was none.
+ * Throws `SQLITE_BUSY` while a server uses the data folder.
  */
 export function restore(file: string, dataDir: string): string | null {
   check(file);
@@ -79,14 +79,14 @@ export function restore(file: string, dataDir: string): string | null {
   }
 }
 
-/** Whoever restores as root makes files that the service, which runs as the folder's owner, could not write. */
+/** After a restore by root, gives the files to the folder's owner so that the service can write them. */
 function giveToOwner(folder: string, names: readonly string[]): void {
   if (process.getuid?.() !== 0) return;
   const { uid, gid } = statSync(folder);
   for (const name of names) chownSync(join(folder, name), uid, gid);
 }
 
-/** Throws where the file is no sound copy, or one of a later version. */
+/** Throws if the file is corrupt or from a newer version. */
 function check(file: string): void {
   if (!existsSync(file)) throw new Error(`${file} does not exist.`);
   // Outside the `try`, so that a missing driver is not blamed on the file.
@@ -112,7 +112,7 @@ function sync(file: string): void {
 
 type Verb = "backup" | "restore";
 
-/** Copies the labs into a file, or back; says in one sentence what was done, or why not. */
+/** Runs the `backup` or `restore` subcommand and prints the result. */
 export function copyLabs(verb: Verb, file: string): void {
   try {
     process.stdout.write(`${copy(verb, file)}\n`);

@@ -2,8 +2,8 @@ import { join } from "node:path";
 import { loadDriver } from "./sqlite.js";
 
 /**
- * Takes a data folder for this process, or throws `SQLITE_BUSY`: two servers on one folder would both number
- * epochs. The system drops the lock with the process.
+ * Locks the data folder, or throws `SQLITE_BUSY`. Two servers on one folder would issue conflicting
+ * epochs. The lock is released when the process exits.
  * @param {string} dataDir
  */
 export function lockFolder(dataDir) {
@@ -17,7 +17,7 @@ export function lockFolder(dataDir) {
   return lock;
 }
 
-/** The driver gives no code where a file cannot be made: then nothing can be written in the folder. */
+/** The driver's error has no code if the file cannot be created, so supply one. */
 function open(file) {
   const Database = loadDriver();
   try {

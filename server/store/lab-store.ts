@@ -6,42 +6,38 @@ import type { TraceEvent } from "../../lib/protocol/trace";
 import type { LabEvent } from "../lab/events";
 
 /**
- * Where labs are kept. One append-only log of events a lab, and the trace of each pod beside it.
- * The embedded default is SQLite; the interface asks nothing of it that several servers sharing a
- * Redis could not give. Every implementation passes `tests/contract/lab-store`.
+ * Durable storage: an append-only event log per lab and a trace per pod. Implemented on SQLite (the default) and
+ * Redis, which pass the same contract tests.
  */
 export type LabStore = {
   /** Codes of all labs, in no order. */
   readonly labs: () => Promise<readonly LabCode[]>;
   /** A lab's events, oldest first; empty for an unknown lab. */
   readonly read: (lab: LabCode) => Promise<readonly LabEvent[]>;
-  /** When an event of the lab says that it ends, whether the rest can be read or not; null where none does. */
+  /** The lab's expiry time, even if other events are unreadable. Null if no event records it. */
   readonly endOf: (lab: LabCode) => Promise<number | null>;
-  /**
-   * Appends in order. Resolves when the events are on the disk: whatever depends on them (an epoch
-   * that is sent out) waits for this.
-   */
+  /** Appends in order and resolves once durable. Dependent actions, such as announcing an epoch, must wait for it. */
   readonly append: (lab: LabCode, events: readonly LabEvent[]) => Promise<void>;
   /** Appends a batch to a pod's trace. Resolves when written; a power cut may still lose the last moments. */
   readonly appendTrace: (lab: LabCode, pod: PodId, chunks: readonly TraceChunk[]) => Promise<void>;
-  /** The batch after row `after` (0: the first); null at the end. What is kept was checked when it came. */
+  /** The batch after row `after` (0 for the first), or null at the end. Events were validated on arrival. */
   readonly readTrace: (lab: LabCode, pod: PodId, after: number) => Promise<TracePage | null>;
   /** How many events a pod's trace holds, and the highest `e` of each site. */
   readonly traceSummary: (lab: LabCode, pod: PodId) => Promise<TraceSummary>;
-  /** Drops the oldest batches while `keep` events remain; resolves to how many events went. */
+  /** Drops the oldest batches while at least `keep` events remain. Resolves to the number of events dropped. */
   readonly trimTrace: (lab: LabCode, pod: PodId, keep: number) => Promise<number>;
   /** Erases the lab and everything recorded of it. Only its code is kept, for `hasEnded`. */
   readonly erase: (lab: LabCode) => Promise<void>;
-  /** This store has had a lab of that code and has it no more; false where it never knew one. */
+  /** Whether the lab once existed here and has since been erased. */
   readonly hasEnded: (lab: LabCode) => Promise<boolean>;
-  /** Writes and forgets something small; rejects with what is wrong where nothing can be written. */
+  /** Performs a test write. Rejects if the store is not writable. */
   readonly check: () => Promise<void>;
-  /** What it takes of its disk, and what is left there. */
+  /** Used and free space. */
   readonly space: () => Promise<{ readonly bytes: number; readonly freeBytes: number }>;
   readonly close: () => Promise<void>;
 };
 
-/** The lines of some chunks. */
+/** One stored batch. `row` is the cursor for the next read. */
 type TracePage = { readonly row: number; readonly lines: string };
 
 export type TraceSummary = {
@@ -49,7 +45,7 @@ export type TraceSummary = {
   readonly lastE: Readonly<Record<string, number>>;
 };
 
-/** A pod's trace as JSON lines, a batch at a time, so that nobody needs to hold all of it. `sites` are the pod's. */
+/** Streams a pod's trace as batches of JSON lines. `sites` are the pod's members, used to expand vector clocks. */
 export async function* traceLines(
   store: Pick<LabStore, "readTrace">,
   lab: LabCode,
@@ -65,7 +61,10 @@ export async function* traceLines(
 
 const beforeVector = /^(\{"site":"([^"]+)","e":(\d+),"vc":)\{\}/;
 
-/** JSON has no tab, and nothing stands before `vc` that anybody could have chosen. */
+/**
+ * Expands compact vector clocks by text substitution. This is safe because serialised JSON has no raw tabs, and no
+ * free text precedes `vc`.
+ */
 function withVectors(text: string, sites: readonly SiteId[]): string {
   const lines = text.split("\n").map((line) => line.split("\t"));
   const rows = withoutDittos(lines.map(([, row]) => row));
@@ -81,19 +80,19 @@ const deflate = promisify(deflateRaw);
 const inflate = promisify(inflateRaw);
 
 /**
- * What one site told at once, as it is kept. Text from the start: while a school's events wait as objects to be written,
- * collecting garbage takes a tenth of the processor, and every heartbeat waits for it.
+ * One site's batch in stored form. It is serialised on arrival: buffering a school's events as objects costs a tenth
+ * of the CPU in garbage collection, which delays heartbeats.
  */
 export type TraceChunk = {
   readonly site: string;
-  /** The highest number among them. */
+  /** The highest event number in the chunk. */
   readonly lastE: number;
   readonly events: number;
-  /** An event as JSON on each, every line ended. Where its `vc` is empty, a tab and its row follow. */
+  /** Newline-terminated JSON events. If `vc` is empty, a tab and the compact vector clock follow. */
   readonly lines: string;
 };
 
-/** Of events of one site, at least one, their numbers rising; `rows` are their vector clocks. */
+/** Serialises a non-empty, ascending run of one site's events. `rows` are their vector clocks. */
 export function chunkOf(events: readonly TraceEvent[], rows: readonly RowText[] = []): TraceChunk {
   const { site, e: lastE } = events.at(-1) as TraceEvent;
   const kept = withDittos(rows);
@@ -101,7 +100,7 @@ export function chunkOf(events: readonly TraceEvent[], rows: readonly RowText[] 
     const row = kept[n];
     return row === undefined ? JSON.stringify(event) : `${JSON.stringify(event)}\t${row}`;
   };
-  // `join` makes one flat string. Adding up would leave a tree of small ones in memory.
+  // `join` builds a flat string. Concatenation would leave a rope in memory.
   const lines = [...events.map(lineOf), ""].join("\n");
   return { site, lastE, events: events.length, lines };
 }
@@ -110,7 +109,7 @@ export function countEvents(chunks: readonly TraceChunk[]): number {
   return chunks.reduce((sum, { events }) => sum + events, 0);
 }
 
-/** Lines of a trace repeat each other, so they take a tenth of their size; in zlib's own threads. */
+/** Compresses trace lines about tenfold, on zlib's thread pool. */
 export function packLines(lines: string): Promise<Uint8Array> {
   return deflate(lines, { level: 2 });
 }

@@ -5,18 +5,15 @@ import { labEventSchema } from "../lab/events";
 import { countEvents, type LabStore, packLines, unpackLines } from "./lab-store";
 import { fencedScript, keys, writeNothing } from "./redis";
 
-/**
- * The store that several servers share. Every write carries the writer's fencing number for the lab, and Redis
- * refuses an old one.
- */
+/** The store shared by several servers. Every write carries a fencing token, and Redis rejects stale ones. */
 export type RedisStore = LabStore & {
-  /** Writes again what a Redis that was started anew has lost of a lab; rejects where another server has it. */
+  /** Rewrites entries lost in a Redis restart. Rejects if another server owns the lab. */
   readonly restore: (lab: string) => Promise<void>;
-  /** Drops what is cached of a lab: another server writes it now. */
+  /** Drops the cache of a lab that this server no longer owns. */
   readonly forget: (lab: string) => void;
 };
 
-/** What this server knows of a lab that it writes. */
+/** Cached state of a lab that this server owns. */
 type Known = { endsAtMs: number | null; readonly logs: Map<string, RedisLog> };
 
 const eventsLog = "events";
@@ -25,10 +22,7 @@ const eventsLog = "events";
  * remembered.
  */
 const traceKeptMs = 10_000;
-/**
- * The owner of an expired lab erases it and tells its pages. Redis itself expires a lab without an owner, so much
- * later.
- */
+/** Extra TTL in Redis, so that an expired lab's owner can erase it and notify its pages first. */
 const unsweptMs = 60_000;
 const checkMs = 1_000;
 
@@ -76,7 +70,7 @@ export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number
         ...{ redis, lab, name, fence: () => fenceOf(lab) },
         ...(found === undefined ? {} : { found }),
         endsAtMs: () => (one.endsAtMs === null ? null : Math.ceil(one.endsAtMs + unsweptMs)),
-        // A lab's events are its state: all are remembered, to write again any that a restarted Redis has lost.
+        // Retain all lab events, so that any lost in a Redis restart can be rewritten.
         keptMs: name === eventsLog ? Number.POSITIVE_INFINITY : traceKeptMs,
       });
     one.logs.set(name, log);
@@ -170,7 +164,7 @@ export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number
   };
 }
 
-/** When a lab ends, by its events; some of them may be damaged. */
+/** The lab's expiry time. Tolerates corrupt events. */
 function endIn(events: readonly string[]): number | null {
   for (const json of events) {
     const created = endSchema.safeParse(parsed(json));
@@ -187,7 +181,7 @@ function parsed(json: string): unknown {
   }
 }
 
-/** Rejects after `ms`: while Redis cannot be reached, its client retries and never answers. */
+/** Adds a timeout, since the Redis client retries indefinitely. */
 export function within<T>(ms: number, answer: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const gone = Object.assign(new Error("Redis is not responding"), { code: "REDIS_GONE" });
@@ -197,7 +191,7 @@ export function within<T>(ms: number, answer: Promise<T>): Promise<T> {
 }
 
 /**
- * Counters beside the log, which outlive a trimmed entry: `sums` are added to them, of `highest` the maximum is kept.
+ * A log entry and its updates to counters that survive trimming: `sums` are added, and `highest` keeps the maximum.
  */
 type NewEntry = {
   readonly data: string | Buffer;
@@ -206,10 +200,10 @@ type NewEntry = {
 };
 type Entry = NewEntry & { readonly number: number; readonly atMs: number };
 
-/** A log in Redis that one server writes. Its entries are numbered from 1, without a hole. */
+/** A single-writer log in Redis, numbered consecutively from 1. */
 type RedisLog = {
   readonly append: (entries: readonly NewEntry[]) => Promise<void>;
-  /** Writes again what a Redis that was started anew has lost of it. */
+  /** Rewrites entries lost in a Redis restart. */
   readonly restore: () => Promise<void>;
 };
 
@@ -217,19 +211,19 @@ type RedisLogOptions = {
   readonly redis: Redis;
   readonly lab: LabCode;
   readonly name: string;
-  /** This server's fencing number for the lab. */
+  /** This server's fencing token for the lab. */
   readonly fence: () => number;
-  /** When Redis may forget the lab by itself; null: never. */
+  /** When the lab's keys expire; null for never. */
   readonly endsAtMs: () => number | null;
-  /** How long this server remembers an entry that it wrote, to write it again should Redis restart without it. */
+  /** How long written entries are retained in memory, in case Redis restarts without them. */
   readonly keptMs: number;
-  /** The entries that it has already, where they are known. */
+  /** The log's existing entries, if already read. */
   readonly found?: readonly string[];
 };
 
 /**
- * Appends entries from number `first` on and answers the next free number. Entries that exist are skipped, so a
- * repeated command changes nothing. Where earlier entries are missing nothing is written, unless `mayLeap`.
+ * Appends entries from number `first` and returns the next free number. Idempotent: existing entries are skipped.
+ * Writes nothing after a gap unless `mayLeap`.
  */
 const write = fencedScript(`
   local first, endsAt, name, mayLeap = tonumber(ARGV[2]), ARGV[3], ARGV[4], ARGV[5]
@@ -256,7 +250,7 @@ function createRedisLog(options: RedisLogOptions): RedisLog {
   const { redis, lab, name, keptMs } = options;
   const places = [keys.owner(lab), keys.log(lab, name), keys.counts(lab)];
   let kept: readonly Entry[] = (options.found ?? []).map((data, n) => ({ data, number: n + 1, atMs: now() }));
-  /** Null until Redis has said it. */
+  /** The next entry number; null until read from Redis. */
   let next = options.found === undefined ? null : kept.length + 1;
   let turn: Promise<unknown> = Promise.resolve();
 
@@ -282,7 +276,7 @@ function createRedisLog(options: RedisLogOptions): RedisLog {
     next = end;
   }
 
-  /** One after the other: the number of an entry is known once the one before is written. */
+  /** Serialises appends, since each entry's number depends on the previous write. */
   function inTurn(entries: readonly NewEntry[]): Promise<void> {
     const done = turn.then(() => append(entries));
     turn = done.catch(() => undefined);

@@ -1,19 +1,19 @@
 import { createHash } from "node:crypto";
 import type { Redis } from "ioredis";
 
-/** Where everything is in Redis. */
+/** The Redis key layout. */
 export const keys = {
-  /** Of a server at work: its address, for as long as its lease runs. */
+  /** A live server's URL. Expires with its lease. */
   server: (id: string) => `faultline:server:${id}`,
-  /** Who has a lab, and since which fencing number. */
+  /** A lab's owner and fencing token. */
   owner: (lab: string) => `faultline:${lab}:owner`,
-  /** A lab's events are its log `events`; the trace of each pod is the log of that pod's name. */
+  /** A stream: `events` for the lab's log, or a pod id for that pod's trace. */
   log: (lab: string, name: string) => `faultline:${lab}:log:${name}`,
-  /** How far each log of a lab has come, and what its entries add up to. */
+  /** The next entry number and counters of each of a lab's logs. */
   counts: (lab: string) => `faultline:${lab}:counts`,
-  /** The format of what is in there, as `store/version.ts` numbers it. */
+  /** The format version (`storeVersion`). */
   version: "faultline:version",
-  /** Every code that a lab has had. Labs expire by themselves; that there were some does not. */
+  /** Every lab code ever used. Unlike the labs, this set never expires. */
   codes: "faultline:codes",
 } as const;
 
@@ -28,7 +28,7 @@ export type Script = (
   values: readonly (string | number | Buffer)[],
 ) => Promise<unknown>;
 
-/** Lua that Redis runs in one go: nothing comes between what it reads and what it writes. */
+/** Wraps a Lua script, which Redis runs atomically. */
 export function script(lua: string): Script {
   const sha = createHash("sha1").update(lua).digest("hex");
   return async (redis, names, values) => {
@@ -36,7 +36,7 @@ export function script(lua: string): Script {
     try {
       return await redis.evalsha(sha, ...rest);
     } catch (error) {
-      // A Redis that was started again has forgotten its scripts.
+      // A restart empties Redis's script cache.
       if (!isRefusal(error, "NOSCRIPT")) throw named(error);
       return redis.eval(lua, ...rest).catch((again: unknown) => {
         throw named(again);
@@ -46,8 +46,8 @@ export function script(lua: string): Script {
 }
 
 /**
- * The same for what only a lab's owner may do: `KEYS[1]` is the lab's owner, `ARGV[1]` the fencing number of whoever
- * writes. Once Redis has seen a higher one, nothing with a lower number changes anything.
+ * A script that only the lab's owner may run. `KEYS[1]` is the owner key and `ARGV[1]` the caller's fencing token. It
+ * fails if Redis has seen a higher token.
  */
 export function fencedScript(lua: string): Script {
   return script(`
@@ -57,7 +57,7 @@ export function fencedScript(lua: string): Script {
   ${lua}`);
 }
 
-/** True where another server has the lab by now, so that this one may write nothing more about it. */
+/** Whether a write was rejected because another server has taken over the lab. */
 export function isFenced(error: unknown): boolean {
   return error instanceof Error && "code" in error && error.code === "REDIS_FENCED";
 }
@@ -66,7 +66,7 @@ function isRefusal(error: unknown, word: string): boolean {
   return error instanceof Error && error.message.startsWith(word);
 }
 
-/** With what Redis says as its code: `REDIS_FENCED`, `REDIS_OOM`, `REDIS_READONLY`. */
+/** Sets `code` from Redis's error prefix, such as `REDIS_FENCED`, `REDIS_OOM` or `REDIS_READONLY`. */
 function named(error: unknown): unknown {
   const word = error instanceof Error ? /^[A-Z]+\b/.exec(error.message)?.[0] : undefined;
   return error instanceof Error ? Object.assign(error, { code: `REDIS_${word ?? "GONE"}` }) : error;

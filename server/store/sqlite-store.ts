@@ -43,10 +43,9 @@ const sql = {
 } as const;
 
 /**
- * Labs in one SQLite file of `dataDir`, which is created if missing. Lab events are synced to the
- * disk with each append; the trace has a connection of its own that leaves syncing to the system,
- * so that a flood of trace never slows an epoch down. Rejects when the folder cannot be written, another
- * server uses it, or its data is damaged or of a newer version.
+ * Stores labs in one SQLite file in `dataDir`, which is created if missing. Lab events are fsynced on each append.
+ * Traces use a separate connection without fsync, so trace volume never delays an epoch. Rejects if the folder is
+ * unwritable or locked, or its data is corrupt or from a newer version.
  */
 export async function createSqliteStore(
   dataDir: string,
@@ -158,9 +157,8 @@ const oldLine = z.object({ lab: z.string(), pod: z.string(), row: z.int(), json:
 const findTables = "SELECT name FROM sqlite_master WHERE name IN ('events', 'ended')";
 
 /**
- * Brings the database to the present format, whatever it was, and keeps a copy as it was; one of a later version is left
- * alone. `onOlder` hears first that there are labs of an older one, and where the copy will be: a long trace takes a
- * while, in which the server answers nobody.
+ * Backs up the database and migrates it to the current format. A newer database is rejected untouched. `onOlder` is
+ * called first, with the backup's path, because migrating a long trace delays start-up.
  */
 async function migrate(
   thread: SqliteThread,
@@ -186,8 +184,8 @@ async function migrate(
 const linesAtOnce = 2_000;
 
 /**
- * Version 0 kept one row an event, ten times the size. They move some thousand at a time, each in one
- * transaction: killed in the middle, the next start goes on where this one was.
+ * Compresses version 0 traces (one row per event, ten times the size) into batches. Each batch is one transaction, so
+ * an interrupted migration resumes at the next start.
  */
 async function packTrace({ run }: SqliteThread): Promise<void> {
   const [old] = await run(
@@ -231,19 +229,19 @@ type Step = {
   readonly values: readonly (string | number | Uint8Array | null)[];
 };
 
-/** The database in its thread. */
+/** Handle to the SQLite worker. */
 type SqliteThread = {
   /**
-   * Runs the steps as one transaction; resolves to the rows, or the number of changes, of each. What the
-   * `durable` lane has written is on the disk then; the `bulk` lane leaves syncing to the system.
+   * Runs the steps in one transaction and resolves to each step's rows or change count. Only the `durable` lane waits
+   * for fsync.
    */
   readonly run: (lane: "durable" | "bulk", ...steps: readonly Step[]) => Promise<readonly unknown[]>;
-  /** Erases a lab in copies of the database; one that then holds none is deleted. */
+  /** Erases a lab from the migration backups, deleting any that become empty. */
   readonly eraseIn: (copies: readonly string[], lab: string) => Promise<void>;
   readonly close: () => Promise<void>;
 };
 
-/** What the worker is asked to do. */
+/** A request to the worker. */
 type Task =
   | { readonly lane: "durable" | "bulk"; readonly steps: readonly Step[] }
   | { readonly copies: readonly string[]; readonly lab: string }
@@ -257,7 +255,7 @@ type Waiting = {
   readonly reject: (error: Error) => void;
 };
 
-/** `pagesMost` limits the file's size: tests use it in place of a full disk. */
+/** `pagesMost` caps the database size, in pages. Tests use it to simulate a full disk. */
 type SqliteOptions = { readonly dataDir: string; readonly pagesMost?: number };
 
 function startSqliteThread({ dataDir, pagesMost = 0 }: SqliteOptions): SqliteThread {

@@ -4,9 +4,8 @@ import { parentPort, workerData } from "node:worker_threads";
 import { lockFolder } from "./folder-lock.js";
 import { loadDriver, withAttached } from "./sqlite.js";
 
-// The database has a thread of its own: syncing a disk takes milliseconds, or seconds on a bad day, in which no
-// heartbeat could be answered. It runs what it is sent and knows nothing of labs. Plain JavaScript, since a thread's
-// first file is loaded before anything that reads TypeScript.
+// SQLite runs in a worker because an fsync can take seconds and would block heartbeats. This is plain JavaScript
+// because a worker's entry file loads before the TypeScript loader.
 const { dataDir, pagesMost } = workerData;
 
 function open(file, synchronous) {
@@ -31,17 +30,17 @@ function openAll() {
   const lock = lockFolder(dataDir);
   const file = join(dataDir, "faultline.db");
   const lanes = { durable: open(file, "FULL"), bulk: open(file, "NORMAL") };
-  // Another user's file opens all the same, and refuses the first write: better now than in a lesson.
+  // Another user's file opens normally and fails only on the first write. Fail at start-up instead.
   accessSync(file, constants.W_OK);
   const { ino, size } = statSync(file);
   return { lock, lanes, file, ino, size, damage: null };
 }
 
 /**
- * Throws where the database file was deleted, moved away or cut short. SQLite would go on writing, and after the next
- * start nobody could find or read what it wrote. By itself the file never shrinks.
+ * Throws if the database file was deleted, moved or truncated (it never shrinks by itself). SQLite would otherwise
+ * keep accepting writes that could not be read after a restart.
  */
-function checkPlace(opened) {
+function checkFileIntact(opened) {
   const { file, ino, size, damage } = opened;
   if (damage !== null) throw damage;
   const found = statSync(file, { throwIfNoEntry: false });
@@ -69,9 +68,9 @@ function runAll(lane, steps) {
   }
 }
 
-/** Damage that one connection finds stops both: the other might go on writing from its cache for a while. */
-function runInPlace(opened, lane, steps) {
-  checkPlace(opened);
+/** Corruption found by one connection stops both, since the other could keep writing from its cache. */
+function runChecked(opened, lane, steps) {
+  checkFileIntact(opened);
   try {
     return runAll(opened.lanes[lane], steps);
   } catch (error) {
@@ -80,7 +79,7 @@ function runInPlace(opened, lane, steps) {
   }
 }
 
-/** Copies may be of any version, so the tables that hold data of labs are found by their column `lab`. */
+/** Backups may be of any version, so find the relevant tables by their `lab` column. */
 const tablesOfLabs =
   "SELECT tables.name FROM attached.sqlite_master AS tables JOIN pragma_table_info(tables.name) AS columns ON columns.name = 'lab' WHERE tables.type = 'table'";
 
@@ -105,7 +104,7 @@ let opened = null;
 parentPort.on("message", ({ id, lane, steps, copies = [], lab, isLast }) => {
   answer(id, () => {
     opened ??= openAll();
-    if (lane !== undefined) return runInPlace(opened, lane, steps);
+    if (lane !== undefined) return runChecked(opened, lane, steps);
     for (const copy of copies) eraseIn(copy, lab);
     if (isLast) {
       for (const { database } of Object.values(opened.lanes)) database.close();

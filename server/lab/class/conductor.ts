@@ -12,7 +12,7 @@ import type { Seating } from "../seating";
 import { type ClassState, type LabLog, type LabState, podOf, type SeatState } from "../state";
 import { createResults } from "./results";
 
-/** Where the teacher leads the class. */
+/** A teacher's lesson command. */
 type Lead =
   | { readonly type: "next" | "back" | "skip" | "stop" | "go" }
   | { readonly type: "act"; readonly id: string; readonly step: LessonEventOf<"act">["step"] }
@@ -21,11 +21,11 @@ type Lead =
 
 /** Leads a class through its lesson in real time, with real pods. */
 export type Conductor = {
-  /** Resolves when what follows is done: null, or one sentence why it cannot be. */
+  /** Resolves once the command's effects are complete: to null, or to the reason it was refused. */
   readonly lead: (lead: Lead) => Promise<string | null>;
-  /** True where the answer is counted. */
+  /** Returns whether the answer was accepted. */
   readonly answer: (seat: SeatId, act: string, index: number) => boolean;
-  /** The same for a function that the seat has tried. */
+  /** Records a seat's merge function attempt. Returns whether it was accepted. */
   readonly tried: (seat: SeatId, act: string, tried: Tried) => boolean;
   /** A student asks the lab to carry out the present `byHand` step for their site. */
   readonly assist: (site: SiteId, verb: string) => void;
@@ -43,22 +43,22 @@ type ConductorOptions = {
   ) => Promise<void>;
   readonly closePod: (id: PodId) => Promise<void>;
   readonly onChange: () => void;
-  /** Tells every page at once: whoever pressed Next looks for what it did. */
+  /** Broadcasts immediately, so that the teacher sees the effect of Next. */
   readonly show: () => void;
   readonly onError: (error: unknown) => void;
 };
 
 const tickMs = 200;
-/** So long an act waits for whoever has just taken a seat. */
+/** How long an act waits for a newly claimed seat to connect. */
 const arriveByMs = 3_000;
 /**
- * `lib/lesson` decides what happens, this makes it so. Its events are in the lab's log, so that a server that
- * was killed goes on in the same step; what they command is done when they happen, and not again.
+ * Executes the commands of the pure lesson state machine. Its events go to the lab's log, so a restarted server
+ * resumes at the same step. Commands run once and are not repeated on replay.
  */
 export function createConductor(options: ConductorOptions): Conductor {
   const { log, clock, seating } = options;
   let isClosed = false;
-  /** One command after the other, whoever gave it. */
+  /** Serialises command execution. */
   let doing: Promise<void> = Promise.resolve();
   let cancel = clock.after(tickMs, tick);
   const results = createResults({
@@ -178,10 +178,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     }
   }
 
-  /**
-   * Waits for students who have claimed a seat and are not connected yet: else they would miss the act that is being
-   * formed.
-   */
+  /** Waits for students who have claimed a seat but not yet connected, so that they do not miss the act. */
   async function arrivals(): Promise<void> {
     const untilMs = clock.now() + arriveByMs;
     while (!isClosed && clock.now() < untilMs && isSomebodyComing())
@@ -195,7 +192,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     });
   }
 
-  /** True where an act is about to be formed of whoever is here. */
+  /** Whether the command forms a new pod from the students present. */
   function isForming({ type }: Lead): boolean {
     const { way } = running();
     const isBetween = way.run === null || way.run.step === "explain";
@@ -206,7 +203,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     async lead(lead) {
       if (isForming(lead)) await arrivals();
       await options.pods()[0]?.recall();
-      // An act that is left keeps what it has come to.
+      // Record the act's result before leaving it.
       if (isForming(lead) || lead.type === "back" || lead.type === "choose") results.measure();
       const round = running().way.run?.round;
       const refused = happen(eventOf(lead));
@@ -235,7 +232,7 @@ export function createConductor(options: ConductorOptions): Conductor {
   };
 }
 
-/** How the pod of an act is doing, as its lesson asks before it breaks anything. */
+/** The pod's status, which the lesson checks before injecting a fault. */
 export function progressOf(pod: Pod, lab: LabState): Progress {
   const leader = pod.coordinator.snapshot().view.primary;
   const failed = {

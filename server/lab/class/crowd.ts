@@ -8,16 +8,16 @@ import type { LabLog, LabState, SeatState } from "../state";
 
 /** The bots of one lab. They have cities of their own, and never run an absent student's site. */
 export type Crowd = {
-  /** Null when so many have joined, else why there are fewer. */
+  /** Resolves to null if all joined, or to the reason why not. */
   readonly add: (count: number) => Promise<string | null>;
-  /** What the act asks of them may be something else now. */
+  /** Sends the bots the act's task if it has changed. */
   readonly changed: () => void;
   readonly close: () => void;
 };
 
-/** How often lost bots are looked for. After a server restart all of them have to be started again. */
+/** How often to check for missing bots. After a server restart, all of them must be restarted. */
 const lookEveryMs = 1_000;
-/** The thread of bots may take this long to start. */
+/** Allows for the bot thread's start-up time. */
 const botAwayMs = 10_000;
 
 export function createCrowd(options: {
@@ -50,7 +50,7 @@ export function createCrowd(options: {
     return isTooLong;
   }
 
-  /** The first bot starts the thread, which has not heard of the task yet. */
+  /** Also sends the task, since this join may have started the thread. */
   function join(claim: Claimed): void {
     bots.tell({ do: "join", claim });
     bots.tell({ do: "task", lab: code, task: taskOf(log.state()) });
@@ -76,7 +76,7 @@ export function createCrowd(options: {
       return null;
     },
     changed() {
-      // Every report and every batch of a trace comes by here.
+      // Hot path: called for every report and trace batch.
       if (known === log.state()) return;
       known = log.state();
       const task = taskOf(known);
@@ -93,8 +93,8 @@ export function createCrowd(options: {
 }
 
 /**
- * Bots rest while the class does: while it is asked a question, while nobody may book before all can, and once the
- * act shows what it came to.
+ * The bots' task. They idle while the lab is frozen, during a prediction, before booking opens and while the result
+ * is shown.
  */
 function taskOf({ class: running, frozen }: LabState): ActTask | null {
   if (running === null || frozen) return null;

@@ -15,7 +15,7 @@ import type { Seating } from "../seating";
 import { actPod, type LabState, placeOf, type SeatState, seatsOf, servedBy } from "../state";
 import { reportTokenOf } from "./report";
 
-/** What pages are told of a class beside its pods. `teacher` is for consoles alone. */
+/** The class-level part of the lab snapshot. `teacher` is for consoles only. */
 export function classPicture(
   lab: LabState,
   seating: Pick<Seating, "isHere">,
@@ -41,7 +41,7 @@ export function classPicture(
 /** Longer than a failover takes. */
 const stalledAfterMs = 5_000;
 
-/** An act stalls when nobody can write while sites are away that it did not send away. */
+/** An act is stalled if writes are unavailable while sites are unreachable for reasons outside the lesson. */
 function stallOf(
   { class: running, seats }: LabState,
   { isHere }: Pick<Seating, "isHere">,
@@ -57,7 +57,7 @@ function stallOf(
   return { stalled: { missing, botsNeeded: Math.max(0, (sitesAtLeast(act.cluster) ?? 0) - present.length) } };
 }
 
-/** Students who are here and have not yet answered, or not yet saved anything. */
+/** Connected students who have not yet answered or have no acknowledged write. */
 function quietIn(
   { class: running, seats }: LabState,
   { isHere }: Pick<Seating, "isHere">,
@@ -75,7 +75,7 @@ function quietIn(
   return seats.filter((seat) => !seat.isBot && isHere(seat.seatId) && !isDone(seat)).map(({ site }) => site);
 }
 
-/** Whoever has left holds its place until the act is over; a customer who has left is nowhere. */
+/** A disconnected site keeps its role until the act ends. A disconnected client shows as waiting. */
 function cityPicture(lab: LabState, seat: SeatState, isHere: boolean): CityPicture {
   const { site, isBot } = seat;
   const { city, lat, lon } = cityOf(site);
@@ -93,12 +93,12 @@ function cityPicture(lab: LabState, seat: SeatState, isHere: boolean): CityPictu
   };
 }
 
-/** There is something to read once an act was played, or a function written. */
+/** A report exists once an act has been played or a merge function submitted. */
 function hasReport({ results, written }: LessonState): boolean {
   return Object.keys(results).length + Object.keys(written).length > 0;
 }
 
-/** What each seat alone is told: its answer, and which of its saved writes are gone. */
+/** Private feedback for each seat: its answer, and its acknowledged writes that were lost. */
 type Words = {
   readonly of: (seat: SeatState) => SeatWord;
   readonly close: () => void;
@@ -106,7 +106,7 @@ type Words = {
 
 const lookEveryMs = 1_000;
 
-/** `tell` sends a seat its word once more: something in it has changed. */
+/** Polls for lost writes and calls `tell` for each seat whose feedback has changed. */
 export function createWords(options: {
   readonly state: () => LabState;
   readonly pods: () => readonly Pod[];
@@ -159,7 +159,7 @@ export function createWords(options: {
   };
 }
 
-/** A loss may be certain before it is known which write stands in its place. Then the seat is told again. */
+/** A key for change detection. It includes the winning write, which may be known only after the loss is. */
 function toldOf(losses: readonly LostWrite[] = []): string {
   return losses.map(({ op, why }) => `${op} ${why.kind} ${"by" in why ? why.by : ""}`).join(",");
 }

@@ -7,14 +7,14 @@ import type { Pod } from "../../pod/pod";
 import type { ClassState, LabState } from "../state";
 
 /**
- * Opens the class's report, and what was recorded, to whoever was there. It stands on the last screen for all to
- * see, so it proves nothing else; it follows from what the lab keeps anyway, and is the same after a restart.
+ * The token for reading the class report and recordings. It is shown on the projector, so it grants nothing else. It
+ * is derived from stored state and so survives a restart.
  */
 export function reportTokenOf({ keyHash, code }: Pick<LabState, "keyHash" | "code">): string {
   return createHmac("sha256", keyHash).update(`report of ${code}`).digest("base64url").slice(0, 22);
 }
 
-/** What the class expected, and what happened, act by act; null in a lab without a lesson. */
+/** Predictions and results, act by act. Null in a lab without a lesson. */
 export function classReportOf(lab: LabState, pods: readonly Pod[]): ClassReport | null {
   const { class: running, code, title } = lab;
   if (running === null) return null;
@@ -56,14 +56,14 @@ function predictionsIn({ lesson, way }: ClassState, id: string): number[] | null
   return act?.predict ? countsOf(act, way) : null;
 }
 
-/** Writes that each city had saved in an act, the last time that it was played. */
+/** Acknowledged writes by city in the act's latest round. */
 function savedIn(act: string, lab: LabState, pods: readonly Pod[]) {
   const last = lab.pods.findLast((pod) => pod.act === act);
   const live = pods.find(({ id }) => id === last?.id);
   return live ? { savedBy: live.savedBy(), savedByStudents: live.savedByStudents() } : last;
 }
 
-/** The acts that were played, as the lab's report has them. */
+/** One row of the lab report for each act played. */
 export function actRowsOf({ class: running }: LabState) {
   if (running === null) return null;
   const { lesson, way } = running;

@@ -40,7 +40,7 @@ export function createResults(options: ResultsOptions): Results {
   let measuredAt = Number.NEGATIVE_INFINITY;
   /** When a site that the result was missing last returned, on the wall clock. */
   let returnedAtMs = 0;
-  /** What the cities said of the key that the class's own function merges, and in which round that was. */
+  /** The value that the sites report for the custom-merged key, and the round it belongs to. */
   let merged: {
     readonly round: number;
     readonly told: ReturnType<typeof mergedOf>;
@@ -88,14 +88,14 @@ export function createResults(options: ResultsOptions): Results {
     if (isMerging && current.known === null) return;
     measuredAt = clock.now();
     if (act.runs === undefined) measure();
-    // What the class's function made is the result, so there is none before the sites have answered.
+    // The custom merge's output is the result, so wait for the sites to report it.
     else
       void askMerged(act, pod, run.round)
         .then(() => running().way.run?.round === run.round && measure())
         .catch(options.onError);
   }
 
-  /** Asks the cities for the merged value until all agree on one. That one stands, whatever is written afterwards. */
+  /** Queries the sites for the merged value. Once they all agree it is final, regardless of later writes. */
   async function askMerged(act: Act, pod: Pod, round: number): Promise<void> {
     const stands = () => merged?.round === round && merged.stands;
     if (stands()) return;
@@ -109,8 +109,8 @@ export function createResults(options: ResultsOptions): Results {
 }
 
 /**
- * What the act has come to so far, and which answer to its question that makes true. `formed` is the system that the
- * act began with: a teacher may have taken another one to the class.
+ * The act's result so far, including the correct prediction. `initialCluster` is what the act began with; the teacher
+ * may have switched systems since.
  */
 function actResultOf(act: Act, run: ActRun, pod: Pod, formed: Cluster): ActResult {
   const { result, measures } = pod.act();
@@ -120,7 +120,7 @@ function actResultOf(act: Act, run: ActRun, pod: Pod, formed: Cluster): ActResul
   return {
     ...result,
     ...(missing.length > 0 && { missing }),
-    // What an act promises holds for its own system.
+    // An act's expectations apply only to its original system.
     ...verdictOf(isOwn ? { ...act, expect: [] } : act, run, measures),
     ...(isOwn && { system: chosenSystem(cluster) }),
   };
