@@ -7,24 +7,24 @@ import { released, releases } from "./released";
 import { type JsonSchema, refusals } from "./wider";
 
 type Formats = Partial<Readonly<Record<FormatName, JsonSchema>>>;
-/** The number that the stores of each release carry. */
+/** Each release's `storeVersion`. */
 const storeVersions = { "26d15ec": 0, a6d858f: 1, b94e576: 2 } as const;
 
-describe.each(releases)("what %s wrote", (release) => {
+describe.each(releases)("formats of release %s", (release) => {
   const formats = released<Formats>(release, "formats");
 
-  test.each(formatNames.filter((name) => name in formats))("every %s that it allowed is read", (name) => {
+  test.each(formatNames.filter((name) => name in formats))("every valid %s is still accepted", (name) => {
     expect(refusals(presentFormat(name), formats[name] ?? {})).toEqual([]);
   });
 
-  test("a store whose events or traces it would not know has a higher number than its own", () => {
+  test("the store version is higher if the release could not read current events or traces", () => {
     const isKnown = (["labEvent", "trace"] as const).every(
       (name) => refusals(formats[name] ?? {}, presentFormat(name)).length === 0,
     );
     if (!isKnown) expect(storeVersion).toBeGreaterThan(storeVersions[release]);
   });
 
-  test("a lab that it made of a preset still has the preset's name", () => {
+  test("its clusters still map to the same preset names", () => {
     const presets = released<Readonly<Record<string, Cluster>>>(release, "presets");
     expect(Object.values(presets).map(presetOf)).toEqual(Object.keys(presets));
   });

@@ -7,7 +7,7 @@ import { recordedReportSchema } from "../../lib/tools/check/read-histories";
 import { labEventSchema } from "../../server/lab/events";
 import type { JsonSchema } from "./wider";
 
-/** Everything that is written down and read again by a later version, as it reads it. */
+/** Schemas of every persisted format that later versions must read. */
 const formats = {
   journal: journalRecordSchema,
   labEvent: labEventSchema,

@@ -10,7 +10,7 @@ const by = "mumbai" as SiteId;
 const meta: SiteMeta = { epochSeen: 2, generation: 0, history: [{ epoch: 2, by, beginLsn: 1 }], view: null };
 export const metaRecord: JournalRecord = { type: "meta", meta };
 
-/** A write in a one-writer log. */
+/** A primary-replica log entry. */
 export function entryRecord(lsn: number): JournalRecord {
   const opId = `alice:${lsn}` as OpId;
   const op = { f: "put", key: "x", value: { deep: [lsn, null, "é"] } } as const;
@@ -21,10 +21,7 @@ export function entryRecord(lsn: number): JournalRecord {
   };
 }
 
-/**
- * What every journal promises. `open` gives the journal of one disk: opened again, after the first was
- * closed, it is the same disk.
- */
+/** Contract tests for every journal. `open` opens the journal of the named disk. */
 export function describeJournal(name: string, open: (disk: string) => Promise<Journal>): void {
   test(`${name}: a new disk is empty and nothing is lost`, async () => {
     const journal = await open("new");
@@ -32,7 +29,7 @@ export function describeJournal(name: string, open: (disk: string) => Promise<Jo
     journal.close();
   });
 
-  test(`${name}: records come back as they were, in the order they were written`, async () => {
+  test(`${name}: records round-trip in write order`, async () => {
     const journal = await open("order");
     await journal.write([{ records: [metaRecord, entryRecord(1)], replace: false }]);
     await journal.write([
@@ -47,7 +44,7 @@ export function describeJournal(name: string, open: (disk: string) => Promise<Jo
     journal.close();
   });
 
-  test(`${name}: a replacement forgets what came before it, also within one write`, async () => {
+  test(`${name}: a replace discards earlier records, even within one write`, async () => {
     const journal = await open("replace");
     await journal.write([{ records: [entryRecord(1)], replace: false }]);
     await journal.write([
@@ -83,7 +80,7 @@ export function describeJournal(name: string, open: (disk: string) => Promise<Jo
     journal.close();
   });
 
-  test(`${name}: a closed journal takes nothing more and says so`, async () => {
+  test(`${name}: a closed journal rejects writes`, async () => {
     const journal = await open("closed");
     journal.close();
     expect(await journal.write([{ records: [metaRecord], replace: false }])).toMatchObject({
@@ -93,11 +90,13 @@ export function describeJournal(name: string, open: (disk: string) => Promise<Jo
   });
 }
 
-/** What a journal in IndexedDB promises besides: it outlives its tab, and has one writer. `seatOf` names the seat of a disk. */
+/**
+ * Extra contract tests for IndexedDB journals: persistence and a single writer. `seatOf` maps a disk to its seat id.
+ */
 export function describeDisk(name: string, seatOf: (disk: string) => string): void {
   const open = (disk: string, incarnation: number) => openIdbJournal(seatOf(disk), incarnation);
 
-  test(`${name}: what was written is there for the next incarnation`, async () => {
+  test(`${name}: records survive into the next incarnation`, async () => {
     const first = await open("next", 1);
     await first.write([{ records: [metaRecord, entryRecord(1)], replace: false }]);
     first.close();
@@ -106,7 +105,7 @@ export function describeDisk(name: string, seatOf: (disk: string) => string): vo
     second.close();
   });
 
-  test(`${name}: a tab that wakes up after another took its seat changes nothing`, async () => {
+  test(`${name}: a superseded tab cannot write`, async () => {
     const frozen = await open("taken", 1);
     await frozen.write([{ records: [entryRecord(1)], replace: false }]);
     const present = await open("taken", 2);
@@ -122,7 +121,7 @@ export function describeDisk(name: string, seatOf: (disk: string) => string): vo
     present.close();
   });
 
-  test(`${name}: a connection that the browser has lost is made again, and each write is there once`, async () => {
+  test(`${name}: reopens a lost connection and stores each write exactly once`, async () => {
     const journal = await open("lost connection", 1);
     const { transaction } = IDBDatabase.prototype;
     const spy = vi.spyOn(IDBDatabase.prototype, "transaction");
@@ -147,7 +146,7 @@ export function describeDisk(name: string, seatOf: (disk: string) => string): vo
     journal.close();
   });
 
-  test(`${name}: a journal that cannot be read says so, is kept, and starts as a lost disk`, async () => {
+  test(`${name}: a corrupt journal is reported, set aside and treated as a lost disk`, async () => {
     const first = await open("damaged", 1);
     await first.write([{ records: [metaRecord], replace: false }]);
     first.close();

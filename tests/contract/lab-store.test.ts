@@ -45,10 +45,10 @@ afterEach(() => {
 let redis: TestRedis | null = null;
 afterAll(() => redis?.remove());
 
-/** One for each test. */
+/** Each test gets its own Redis database. */
 let databases = 0;
 
-/** The store of a server that took the labs with number `fence`. */
+/** Opens a store that writes with the fencing token `fence`. */
 async function openRedis(db: number, fence: number): Promise<LabStore> {
   redis ??= await startRedis();
   return createRedisStore(new Redis(redis.port, { db }), () => fence);
@@ -85,7 +85,7 @@ const implementations: Readonly<Record<string, () => Opened | Promise<Opened>>> 
 describe.each(Object.entries(implementations))("a lab store: %s", (name, openStore) => {
   if (name === "redis" && !hasRedis) return test.skip("redis-server is not installed", () => undefined);
 
-  test("events come back in order, each lab's own", async () => {
+  test("returns each lab's events in order", async () => {
     const { store } = await openStore();
     await store.append(lab, [phase("one"), phase("two")]);
     await store.append(other, [phase("elsewhere")]);
@@ -96,7 +96,7 @@ describe.each(Object.entries(implementations))("a lab store: %s", (name, openSto
     await store.close();
   });
 
-  test("a trace is read page by page, and its summary knows the last number of each site", async () => {
+  test("pages through a trace and reports each site's last event number", async () => {
     const { store } = await openStore();
     const events = [1, 2, 3, 4, 5].map((e) => note("mumbai", e));
     await store.appendTrace(lab, pod, [chunkOf(events.slice(0, 3))]);
@@ -107,7 +107,7 @@ describe.each(Object.entries(implementations))("a lab store: %s", (name, openSto
     await store.close();
   });
 
-  test("lines that are kept with a row or a ditto are read with their vector clock, beside those that have their own", async () => {
+  test("expands compact and repeated vector clocks alongside inline ones", async () => {
     const { store } = await openStore();
     const stamp = '"atMs":2,"errMs":0,"wallMs":2,"hlc":[2,0],"kind":"note","text":"t"';
     const line = (e: number, vc: string) => `{"site":"pune","e":${e},"vc":${vc},${stamp}}`;
@@ -122,7 +122,7 @@ describe.each(Object.entries(implementations))("a lab store: %s", (name, openSto
     await store.close();
   });
 
-  test("trimming drops the oldest, forgets no number, and goes on appending after them", async () => {
+  test("trimming drops the oldest batches and preserves counters and appends", async () => {
     const { store } = await openStore();
     for (const e of [1, 3, 5])
       await store.appendTrace(lab, pod, [chunkOf([note("mumbai", e), note("mumbai", e + 1)])]);
@@ -151,7 +151,7 @@ describe.each(Object.entries(implementations))("a lab store: %s", (name, openSto
     await store.close();
   });
 
-  test("what is stored does not change with the object it was made from", async () => {
+  test("mutating an event after appending does not change the stored copy", async () => {
     const { store } = await openStore();
     const event = { type: "phase", name: "before" };
     await store.append(lab, [event as LabEvent]);
@@ -160,7 +160,7 @@ describe.each(Object.entries(implementations))("a lab store: %s", (name, openSto
     await store.close();
   });
 
-  test("a store on disk holds everything after the process is gone", async () => {
+  test("data survives reopening", async () => {
     const { store, reopen } = await openStore();
     if (reopen === null) return;
     await store.append(lab, [phase("one")]);
@@ -173,8 +173,8 @@ describe.each(Object.entries(implementations))("a lab store: %s", (name, openSto
   });
 });
 
-describe.skipIf(!hasRedis)("the store of several servers", () => {
-  test("who had a lab writes nothing more about it once another has taken it", async () => {
+describe.skipIf(!hasRedis)("the shared Redis store", () => {
+  test("fences a lab's previous owner", async () => {
     const [before, now] = [await openRedis(15, 1), await openRedis(15, 2)];
     await before.append(lab, [phase("one")]);
     await now.read(lab);
@@ -191,7 +191,7 @@ describe.skipIf(!hasRedis)("the store of several servers", () => {
     await Promise.all([before.close(), now.close()]);
   });
 
-  test("what a Redis has lost in a restart is written again before anything new", async () => {
+  test("rewrites entries lost in a Redis restart before appending", async () => {
     const store = await openRedis(14, 1);
     const client = new Redis(redis?.port ?? 0, { db: 14 });
     await store.append(lab, [phase("one"), phase("two")]);

@@ -7,14 +7,14 @@ export const lima = "lima" as SiteId;
 export const pune = "pune" as SiteId;
 
 export type Received = { readonly port: Port; readonly lane: Lane; readonly payload: Uint8Array };
-/** One end of a link under test, and everything that has come out of it. */
+/** One end of the link under test, and everything it has received. */
 export type End = {
   readonly self: Peer;
   readonly mesh: Mesh;
   readonly received: Received[];
   readonly statuses: LinkStatus[];
 };
-/** Two sites that an implementation has joined; both already name each other as peers. */
+/** The network provided by the implementation under test. */
 export type LinkWorld = {
   readonly join: (self: Peer, events: MeshEvents) => Mesh;
   /** Puts faults in force at both ends. */
@@ -22,10 +22,10 @@ export type LinkWorld = {
   readonly close: () => Promise<void>;
 };
 
-/** Only for what will never happen: how long a busy machine takes proves nothing. */
+/** Generous, so that a busy machine cannot cause a failure. */
 const patienceMs = 180_000;
 
-/** Waits for a state, never for a time. */
+/** Polls until the condition holds. */
 export async function until(what: string, holds: () => boolean): Promise<void> {
   const started = performance.now();
   while (!holds()) {
@@ -34,7 +34,7 @@ export async function until(what: string, holds: () => boolean): Promise<void> {
   }
 }
 
-/** Joins one site and keeps what its mesh reports. */
+/** Joins a site and records its mesh's events. */
 export function endOf(world: LinkWorld, self: Peer): End {
   const received: Received[] = [];
   const statuses: LinkStatus[] = [];
@@ -49,7 +49,7 @@ export function statusAt(end: End): LinkStatus | undefined {
   return end.mesh.links()[0]?.status;
 }
 
-/** Faults on the one link of the suite, each direction by itself. */
+/** Builds the fault state of the test link, per direction. */
 export function faultsOn(
   version: number,
   there: Partial<LinkCondition>,
@@ -68,7 +68,7 @@ export function faultsOn(
 export const text = (words: string) => new TextEncoder().encode(words);
 export const words = (end: End) => end.received.map(({ payload }) => new TextDecoder().decode(payload));
 
-/** Bytes that differ from place to place, so that a swapped or lost fragment shows. */
+/** Pseudo-random bytes, so that a swapped or lost fragment is detected. */
 export function pattern(length: number, seed: number): Uint8Array {
   const bytes = new Uint8Array(length);
   let state = seed + 1;
@@ -83,7 +83,7 @@ function isSame(a: Uint8Array | undefined, b: Uint8Array): boolean {
   return a !== undefined && a.length === b.length && a.every((byte, i) => byte === b[i]);
 }
 
-/** What every Link must do, whatever carries it. `openWorld` makes the two-site world of one test. */
+/** Contract tests for every Link transport. `openWorld` creates each test's network. */
 export function linkContract(name: string, openWorld: () => Promise<LinkWorld>): void {
   describe(`a link over ${name}`, () => {
     let world: LinkWorld | null = null;
@@ -113,7 +113,7 @@ export function linkContract(name: string, openWorld: () => Promise<LinkWorld>):
       return { a, b, setFaults: world.setFaults };
     }
 
-    /** The proof that nothing more is on its way: a later message has overtaken or followed it. */
+    /** Sends a marker and waits for it, as a barrier for earlier messages. */
     async function flush(from: End, to: End, mark: string): Promise<void> {
       from.mesh.send(to.self.site, "stream", "engine", text(mark));
       await until(`"${mark}" has arrived`, () => words(to).includes(mark));
@@ -157,7 +157,7 @@ export function linkContract(name: string, openWorld: () => Promise<LinkWorld>):
       expect(b.received.map(({ lane }) => lane)).toEqual(["replication", "stream"]);
     });
 
-    test("a cut is silence both ways until it is mended, and what was sent in it never arrives", async () => {
+    test("a cut drops messages both ways, and they do not arrive after it is mended", async () => {
       const { a, b, setFaults } = await linked();
       setFaults(faultsOn(1, { cut: true }, { cut: true }));
       expect([statusAt(a), statusAt(b)]).toEqual(["cut", "cut"]);
@@ -183,7 +183,7 @@ export function linkContract(name: string, openWorld: () => Promise<LinkWorld>):
       expect(words(b)).toEqual(["mended"]);
     });
 
-    test("what is on its way when the link is cut dies, even when it is mended at once", async () => {
+    test("a cut drops in-flight messages even if it is mended at once", async () => {
       const { a, b, setFaults } = await linked();
       setFaults(faultsOn(1, { delayMs: 300 }, {}));
       a.mesh.send(pune, "stream", "engine", text("on its way"));
@@ -208,16 +208,16 @@ export function linkContract(name: string, openWorld: () => Promise<LinkWorld>):
       expect(words(b)).toEqual(["plugged"]);
     });
 
-    test("an older version of the faults changes nothing", async () => {
+    test("ignores a stale fault version", async () => {
       const { a, setFaults } = await linked();
       setFaults(faultsOn(5, { cut: true }, { cut: true }));
       setFaults(noFaultsOf(4));
       expect(statusAt(a)).toBe("cut");
     });
 
-    test("loss costs a stream time but no message, and costs datagrams themselves", async () => {
+    test("packet loss drops datagrams but only delays stream messages", async () => {
       const { a, b, setFaults } = await linked();
-      // Of half, one message would be lost six times in a row, and be 12.6 s late.
+      // At 50%, one message would be lost six times in a row and arrive 12.6 s late.
       setFaults(faultsOn(1, { lossPct: 30 }, {}));
       for (let i = 0; i < 200; i += 1) a.mesh.send(pune, "replication", "engine", text("datagram"));
       const sent = Array.from({ length: 10 }, (_, i) => `stream ${i}`);
@@ -240,7 +240,7 @@ export function linkContract(name: string, openWorld: () => Promise<LinkWorld>):
       expect(words(b).toSorted()).toEqual(["end", "once", "twice", "twice"]);
     });
 
-    test("a narrow or slow link keeps its users' datagrams in bounds", async () => {
+    test("a slow link bounds its datagram queue", async () => {
       const { a, b, setFaults } = await linked();
       setFaults(faultsOn(1, { delayMs: 200 }, {}));
       for (let i = 0; i < 100; i += 1) a.mesh.send(pune, "replication", "engine", pattern(40_000, i));
@@ -273,7 +273,7 @@ export function linkContract(name: string, openWorld: () => Promise<LinkWorld>):
       expect(words(b)).not.toContain("to the second");
     });
 
-    test("a peer that left the list and came back is heard again, and hears", async () => {
+    test("a peer that is removed and re-added can send and receive again", async () => {
       const { a, b } = await linked();
       await flush(a, b, "one");
       await flush(b, a, "one");
@@ -290,7 +290,7 @@ export function linkContract(name: string, openWorld: () => Promise<LinkWorld>):
       await flush(b, a, "two");
     });
 
-    test("a message for nobody, or after the end, is dropped without a word", async () => {
+    test("silently drops messages to unknown peers and after close", async () => {
       const { a, b } = await linked();
       a.mesh.send("osaka" as SiteId, "stream", "engine", text("nobody"));
       a.mesh.close();

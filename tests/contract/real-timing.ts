@@ -1,6 +1,6 @@
 import type { Timing } from "@/lib/net/timing";
 
-/** The machine's own time, for suites that run over real sockets and channels. */
+/** Real timers, for suites that use real sockets and channels. */
 export const realTiming: Timing = {
   now: () => performance.now(),
   after(ms, run) {

@@ -13,7 +13,7 @@ const auth = () => ({
   incarnation: 1,
 });
 
-test("a relay that refuses at first, or puts the tab out, is asked again until it takes it", async () => {
+test("the relay client retries after a refusal or a server-side disconnect", async () => {
   const server = await startRelayServer();
   server.refuse(true);
   const reachable: boolean[] = [];
@@ -33,7 +33,7 @@ test("a relay that refuses at first, or puts the tab out, is asked again until i
   await server.close();
 });
 
-test("where a network forbids WebSocket, the relay carries its frames by plain requests", async () => {
+test("the relay falls back to polling without WebSocket", async () => {
   const server = await startRelayServer(["polling"]);
   const heard: Uint8Array[] = [];
   const relay = relayOverSocket(server.url, auth)(

@@ -8,13 +8,13 @@ import { socketPath } from "@/lib/protocol/lab/wire";
 export type RelayServer = {
   readonly url: string;
   readonly close: () => Promise<void>;
-  /** Whether newcomers are turned away from now on. */
+  /** Sets whether new connections are refused. */
   readonly refuse: (refused: boolean) => void;
   readonly refusals: () => number;
   readonly putAllOut: () => void;
 };
 
-/** A bare relay: passes frames to the newest socket of a site and incarnation, as the lab's server does. */
+/** A minimal relay that forwards frames by site and incarnation. */
 export async function startRelayServer(
   transports: ("websocket" | "polling")[] = ["websocket", "polling"],
 ): Promise<RelayServer> {

@@ -7,17 +7,17 @@ import type { LabStore } from "../../server/store/lab-store";
 import { createSqliteStore } from "../../server/store/sqlite-store";
 import { type Release, released, releasedFile } from "./released";
 
-/** A lab of a release as its class left it: three tabs had saved `keys`, and were closed. */
+/** A lab recorded with an earlier release: three tabs wrote `keys` and were then closed. */
 export type ReleasedLab = {
   readonly preset: string;
   readonly code: string;
   readonly key: string;
   readonly replayToken: string;
   readonly sites: readonly string[];
-  /** Of each tab, with the seat that its fragment names. */
+  /** Each tab's URL, with its seat in the fragment. */
   readonly urls: readonly string[];
   readonly keys: Readonly<Record<string, unknown>>;
-  /** What the browser held: by database and store, the rows with their keys. */
+  /** The browser's IndexedDB rows, by database and object store. */
   readonly journals: Databases;
 };
 export type Databases = Readonly<
@@ -41,7 +41,7 @@ type ReleasedLessonLab = Pick<ReleasedLab, "code" | "key" | "keys" | "journals">
 
 export const lessonLabOf = (release: Release) => released<ReleasedLessonLab>(release, "lesson-lab");
 
-/** The data folder of a release, its labs given another hour, taken over by today's store. */
+/** Opens a release's data folder with the current store, after setting its labs to expire in an hour. */
 export async function openReleased(
   release: Release,
 ): Promise<{ readonly store: LabStore; readonly folder: string; readonly remove: () => void }> {

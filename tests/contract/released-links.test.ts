@@ -4,7 +4,7 @@ import { lessonNamed } from "../../lib/lesson/bundled/all";
 import { scenarioNamed } from "../../lib/scenario/bundled/all";
 import { released, releasesSince } from "./released";
 
-/** What an address of `/solo` opens; null where it would say that there is no such thing. */
+/** Resolves a `/solo` link; null if its target is not found. */
 async function opened(link: string): Promise<unknown> {
   const { hash, searchParams } = new URL(link, "http://lab.test");
   if (hash !== "") return (await placeIn(hash.slice(1))).ok || null;
@@ -12,7 +12,7 @@ async function opened(link: string): Promise<unknown> {
   return scenario === null ? lessonNamed(lesson ?? "") : (scenarioNamed(scenario) ?? null);
 }
 
-// Those of 26d15ec led to seats and consoles alone: `released-seats.test.ts` opens them.
+// Release 26d15ec had only seat and console links, which `released-seats.test.ts` covers.
 test.each(releasesSince("a6d858f"))("/solo links from %s still open", async (release) => {
   for (const link of released<readonly string[]>(release, "links"))
     expect(await opened(link), link).not.toBeNull();

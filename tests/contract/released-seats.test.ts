@@ -5,8 +5,8 @@ import { createSeatRig, put, ready, stateOf, viewOf } from "../unit/session/seat
 import { releases, releasesSince } from "./released";
 import { type Databases, labsOf, lessonLabOf, openReleased } from "./released-labs";
 
-describe.each(releases)("a class of %s whose server was upgraded", (release) => {
-  test("comes back to its cities with everything that it had saved, whatever the system", async () => {
+describe.each(releases)("a class from release %s, after an upgrade", (release) => {
+  test("resumes its seats with all acknowledged writes, for each preset", async () => {
     const { store, remove } = await openReleased(release);
     const rig = await createSeatRig(store);
     for (const { preset, sites, urls, keys, journals } of labsOf(release)) {
@@ -21,7 +21,7 @@ describe.each(releases)("a class of %s whose server was upgraded", (release) => 
         await expect.poll(async () => (await stateOf(tab)).keys, { message: preset }).toMatchObject(keys);
       const write = async () => (await put(tabs[0] as Page, "after", "the upgrade")).status;
       await expect.poll(write, { message: preset }).toBe("ok");
-      // All of them at once, as after another upgrade.
+      // Reload all tabs at once, as another upgrade would.
       await Promise.all(tabs.map((tab) => tab.reload().then(() => ready(tab))));
       for (const tab of tabs)
         await expect
@@ -85,7 +85,7 @@ describe.each(releasesSince("b94e576"))("a lesson in progress on %s, after an up
   });
 });
 
-/** In the browser: makes its databases what they were. */
+/** Runs in the browser: restores the recorded IndexedDB contents. */
 async function fillDatabases(databases: Databases): Promise<void> {
   for (const [name, stores] of Object.entries(databases)) {
     const db = await new Promise<IDBDatabase>((resolve, reject) => {

@@ -5,7 +5,7 @@ import { post, startServer, type TestServer } from "../server/harness";
 import { released, releasedFile, releases } from "./released";
 import { labsOf, openReleased } from "./released-labs";
 
-/** What a script asked, and what it was answered. */
+/** A recorded API request and its response. */
 type Exchange = {
   readonly method: string;
   readonly path: string;
@@ -15,7 +15,7 @@ type Exchange = {
   readonly answer: unknown;
 };
 
-describe.each(releases)("what was written against %s", (release) => {
+describe.each(releases)("compatibility with release %s", (release) => {
   let server: TestServer;
   let remove = () => {};
   beforeAll(async () => {
@@ -28,7 +28,7 @@ describe.each(releases)("what was written against %s", (release) => {
     remove();
   });
 
-  test("its labs have their presets, and their traces are read to the end", async () => {
+  test("its labs keep their presets, traces and reports", async () => {
     for (const { code, key, preset } of labsOf(release)) {
       const lab = `${server.origin}/api/labs/${code}`;
       expect((await (await fetch(lab)).json()).pods).toMatchObject([{ preset }]);
@@ -42,16 +42,16 @@ describe.each(releases)("what was written against %s", (release) => {
     expect(server.errors).toEqual([]);
   });
 
-  test("its recorded traces and reports are judged, and its traces shown again", () => {
+  test("its traces and reports can be checked, and its traces replayed", () => {
     const trace = releasedFile(release, "trace.jsonl").toString("utf8");
     expect(openFile(trace)).toMatchObject({ ok: true, value: { is: "recording" } });
     for (const file of [trace, releasedFile(release, "report.json").toString("utf8")])
       expect(readHistories(file)).toMatchObject({ ok: true, value: { subjects: [{ history: null }] } });
-    // Its class met what no site says any more.
+    // This trace contains a retired error code.
     if (release === "26d15ec") expect(trace).toContain('"error":"NO_STANDBY"');
   });
 
-  test("its requests are answered with everything that they were answered with", async () => {
+  test("its API requests still return every recorded field", async () => {
     for (const { method, path, body, key, status, answer } of released<readonly Exchange[]>(
       release,
       "requests",
@@ -71,7 +71,7 @@ async function read(response: Response): Promise<{ readonly status: number; read
   return { status: response.status, body: text.startsWith('{"v"') ? text : JSON.parse(text) };
 }
 
-/** The places of what was there and is not, or is of another kind. */
+/** Paths of recorded fields that are missing or have changed type. */
 function missing(now: unknown, then: unknown, at: string): readonly string[] {
   if (then === null) return now === undefined ? [at] : [];
   if (now === null) return [];

@@ -2,8 +2,8 @@ import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 
 /**
- * What the released versions wrote down, recorded by running them: `released/COMMIT/`. Whoever changes a format adds
- * what the version before wrote of it, in the same commit.
+ * Releases with fixtures in `released/COMMIT/`, recorded by running them. When you change a format, add the previous
+ * version's fixture in the same commit.
  */
 export const releases = ["26d15ec", "a6d858f", "b94e576"] as const;
 export type Release = (typeof releases)[number];

@@ -7,7 +7,7 @@ import { until } from "./link-suite";
 import { realTiming } from "./real-timing";
 import { startRelayServer } from "./relay-server";
 
-test("where a proxy swallows WebSockets a connection gets through, remembers how, and changes over in place later", async () => {
+test("falls back to polling when a proxy black-holes WebSockets, remembers that, and upgrades in place later", async () => {
   vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
   const server = await startRelayServer();
   const proxy = await startSchoolProxy(Number(new URL(server.url).port), "swallows");
@@ -47,7 +47,7 @@ test("where a proxy swallows WebSockets a connection gets through, remembers how
   await server.close();
 });
 
-test("the relay carries frames there too, at once for who knows the network", async () => {
+test("the relay works behind such a proxy, and starts with polling once the network is known", async () => {
   const server = await startRelayServer();
   const proxy = await startSchoolProxy(Number(new URL(server.url).port), "swallows");
   const self = { site: "lima" as SiteId, incarnation: 1 };

@@ -1,4 +1,4 @@
-/** As much of JSON Schema as zod writes. */
+/** The subset of JSON Schema that zod emits. */
 export type JsonSchema = {
   readonly $ref?: string;
   readonly $defs?: Readonly<Record<string, JsonSchema>>;
@@ -17,16 +17,16 @@ export type JsonSchema = {
   readonly [bound: string]: unknown;
 };
 
-/** Whether an edge itself is allowed makes no difference here. */
+/** Inclusive and exclusive bounds are treated alike. */
 const leasts = [["minimum", "exclusiveMinimum"], ["minLength"], ["minItems"]] as const;
 const mosts = [["maximum", "exclusiveMaximum"], ["maxLength"], ["maxItems"]] as const;
 
 /**
- * Why something that `then` allows is refused by `now`, each with its place; empty where a format has only grown. Where
- * one of several forms would do, the reasons are those of the one that comes nearest.
+ * Lists, by path, what `previous` accepts and `current` rejects. Empty if the schema has only widened. For a union,
+ * reports the closest alternative.
  */
 export function refusals(now: JsonSchema, then: JsonSchema): readonly string[] {
-  /** Formats hold themselves: what is being compared already has nothing against it so far. */
+  /** Schemas are recursive, so a comparison in progress is assumed to succeed. */
   const known = new Map<string, readonly string[]>();
 
   function formsOf(root: JsonSchema, schema: JsonSchema): readonly JsonSchema[] {
@@ -121,7 +121,7 @@ function valuesOf(schema: JsonSchema): readonly unknown[] | null {
   return "const" in schema ? [schema.const] : (schema.enum ?? null);
 }
 
-/** What has to be both, as far as objects go. */
+/** Intersects two object schemas. */
 function both(a: JsonSchema, b: JsonSchema): JsonSchema {
   return {
     ...a,

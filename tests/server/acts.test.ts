@@ -5,7 +5,7 @@ import { planes, socketPath } from "../../lib/protocol/lab/wire";
 import { authOf } from "./fake-seat";
 import { claimSeat, command, connect, createLab, openConsole, startServer, until } from "./harness";
 
-test("a tab keeps its connection from act to act, whatever it still says to the act before", async () => {
+test("a tab stays connected across acts despite late messages to the previous pod", async () => {
   const server = await startServer();
   const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
   const claim = await claimSeat(server, lab.code);
@@ -49,7 +49,7 @@ test("a tab keeps its connection from act to act, whatever it still says to the 
   expect(server.errors).toEqual([]);
 });
 
-test("a class of writers begins though a phone sleeps: nobody takes it for one that has lost its disk", async () => {
+test("an active-active act starts with one phone asleep, without treating it as a lost disk", async () => {
   const server = await startServer();
   const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
   const asleep = await connect(server, "control", authOf(await claimSeat(server, lab.code)));
@@ -71,7 +71,7 @@ test("a class of writers begins though a phone sleeps: nobody takes it for one t
   expect(server.errors).toEqual([]);
 });
 
-test("a teacher who presses on to the result sees none until the halves have merged", async () => {
+test("skipping ahead shows no result until both sides have merged", async () => {
   const server = await startServer();
   const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
   const console = await openConsole(server, lab);
@@ -97,7 +97,7 @@ test("a teacher who presses on to the result sees none until the halves have mer
   expect(server.errors).toEqual([]);
 });
 
-test("a teacher who starts the only server again at once is not told that another one took over", async () => {
+test("restarting the only server at once is reported as too short, not as a failover", async () => {
   const server = await startServer();
   const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
   const console = await openConsole(server, lab);

@@ -16,7 +16,7 @@ afterAll(async () => {
   await server.close();
 });
 
-/** Like fetch, but it may lie about its Host and Origin as a browser could not. */
+/** Sends a request with arbitrary Host and Origin headers, and returns its status. */
 function raw(path: string, method: string, headers: Record<string, string>): Promise<number> {
   return new Promise((resolve, reject) => {
     const call = request({ port: server.port, host: "127.0.0.1", path, method, headers }, (response) => {
@@ -28,14 +28,14 @@ function raw(path: string, method: string, headers: Record<string, string>): Pro
   });
 }
 
-test("a new lab has a code that can be read aloud, a key, and absolute addresses of its pages", async () => {
+test("a new lab has an unambiguous code, a key and absolute page URLs", async () => {
   const { status, body } = await post(`${server.origin}/api/labs`, { title: "7b", sites: 5 });
   expect(status).toBe(201);
   expect(body.code).toMatch(new RegExp(`^[${codeAlphabet}]{6}$`));
   expect(body.seatUrl).toBe(`${server.origin}/lab/${body.code}`);
   expect(body.consoleUrl).toBe(`${server.origin}/console/${body.code}#key=${body.key}`);
   expect(body.screenUrl).toBe(`${server.origin}/screen/${body.code}`);
-  // It listens on this address alone, so that no other would open.
+  // The server listens on one address, so there is one join URL.
   expect(body.joinUrls).toEqual([body.seatUrl]);
   expect(new Set([body.key, body.replayToken, body.code]).size).toBe(3);
   const state = await (await fetch(`${server.origin}/api/labs/${body.code}`)).json();
@@ -48,7 +48,7 @@ test("a new lab has a code that can be read aloud, a key, and absolute addresses
   expect(JSON.stringify(state)).not.toContain(body.key);
 });
 
-test("a body that is wrong is refused with the place and what was expected", async () => {
+test("an invalid body is rejected with the path of the error", async () => {
   const url = `${server.origin}/api/labs`;
   for (const [body, place] of [
     [{ sites: 41 }, "$.sites"],
@@ -66,7 +66,7 @@ test("a body that is wrong is refused with the place and what was expected", asy
   expect(huge.body.error.code).toBe("TOO_LARGE");
 });
 
-test("a lab takes a whole lesson, and names the place where one is wrong", async () => {
+test("accepts a custom lesson, and reports the path of an error in one", async () => {
   const url = `${server.origin}/api/labs`;
   const lesson = structuredClone(taster.lesson) as { name: string; acts: Record<string, unknown>[] };
   lesson.name = "من يقود؟";
@@ -90,7 +90,7 @@ test("a lab takes a whole lesson, and names the place where one is wrong", async
   }
 });
 
-test("an unknown code and an unknown address are 404 in the one shape of all errors", async () => {
+test("unknown codes and endpoints return 404 in the standard error shape", async () => {
   for (const path of ["/api/labs/ZZZZZZ", "/api/labs/not-a-code", "/api/nothing"]) {
     const response = await fetch(server.origin + path);
     expect(response.status).toBe(404);
@@ -100,7 +100,7 @@ test("an unknown code and an unknown address are 404 in the one shape of all err
   }
 });
 
-test("without the key 401, with another lab's key 403, and nothing happens", async () => {
+test("a missing key returns 401 and another lab's key 403, with no effect", async () => {
   const [mine, other] = [await createLab(server), await createLab(server)];
   const url = `${server.origin}/api/labs/${mine.code}`;
   const lock = { do: "lock" };
@@ -115,7 +115,7 @@ test("without the key 401, with another lab's key 403, and nothing happens", asy
   expect((await post(`${url}/seats`, {})).body.error.code).toBe("LAB_LOCKED");
 });
 
-test("what was recorded opens with the replay token, which can do nothing else", async () => {
+test("the replay token grants read access to recordings only", async () => {
   const [lab, other] = [await createLab(server, { title: "Mine" }), await createLab(server)];
   await claimSeat(server, lab.code);
   const url = `${server.origin}/api/labs/${lab.code}`;
@@ -135,7 +135,7 @@ test("what was recorded opens with the replay token, which can do nothing else",
   expect((await fetch(url, { method: "DELETE", headers })).status).toBe(403);
 });
 
-test("a deleted lab is gone, with its key", async () => {
+test("a deleted lab returns 404", async () => {
   const lab = await createLab(server);
   const headers = { Authorization: `Bearer ${lab.key}` };
   const url = `${server.origin}/api/labs/${lab.code}`;
@@ -144,7 +144,7 @@ test("a deleted lab is gone, with its key", async () => {
   expect((await post(`${url}/seats`, {})).status).toBe(404);
 });
 
-test("a page of another site can neither create nor command, nor open a socket", async () => {
+test("rejects cross-origin POSTs and socket handshakes", async () => {
   const evil = { Origin: "http://evil.example", "Content-Type": "application/json" };
   expect(await raw("/api/labs", "POST", { ...evil, Host: `127.0.0.1:${server.port}` })).toBe(403);
   const own = { Origin: server.origin, Host: `127.0.0.1:${server.port}` };
@@ -154,7 +154,7 @@ test("a page of another site can neither create nor command, nor open a socket",
   expect(await raw(handshake, "GET", own)).toBe(200);
 });
 
-test("a name that was rebound to this address is refused; names of the local network are not", async () => {
+test("rejects DNS-rebinding host names and accepts local ones", async () => {
   for (const host of ["rebound.evil.example", "127.0.0.1.evil.example:80", "a b"]) {
     expect(await raw("/api/labs/ZZZZZZ", "GET", { Host: host })).toBe(403);
   }
@@ -170,7 +170,7 @@ test("a name that was rebound to this address is refused; names of the local net
   }
 });
 
-test("pages carry a strict policy with a nonce that is never the same", async () => {
+test("pages have a strict CSP with a fresh nonce", async () => {
   const policies = await Promise.all(
     [1, 2].map(async () => (await fetch(server.origin)).headers.get("content-security-policy") ?? ""),
   );
@@ -216,7 +216,7 @@ test("health, readiness and metrics", async () => {
   expect(metrics).toMatch(/^faultline_event_loop_delay_seconds \d/m);
 });
 
-test("with keys of the server's own, only who knows them creates labs and reads the metrics", async () => {
+test("CREATE_KEY and METRICS_KEY protect lab creation and metrics", async () => {
   const [createKey, metricsKey] = ["for-teachers-only", "for-prometheus-only"];
   const closed = await startServer({ config: { createKey, metricsKey } });
   const bearer = (key: string) => ({ Authorization: `Bearer ${key}` });

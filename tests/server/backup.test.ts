@@ -17,7 +17,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const cli = fileURLToPath(new URL("../../server/main.ts", import.meta.url));
 
-/** What the command says, on whichever channel. */
+/** Runs the CLI and returns stdout, or stderr on failure. */
 async function run(verb: "backup" | "restore", file: string, dataDir: string): Promise<string> {
   const env = { ...process.env, DATA_DIR: dataDir };
   const args = ["--import", "tsx", cli, verb, file];
@@ -27,7 +27,7 @@ async function run(verb: "backup" | "restore", file: string, dataDir: string): P
   );
 }
 
-test("a copy made while a class writes has every write saved before it, and another server goes on from it", async () => {
+test("a live backup contains all earlier acknowledged writes, and a new server resumes from it", async () => {
   const data = joinPath(folder, "data");
   const file = joinPath(folder, "copy.db");
   const first = await startProcess({ DATA_DIR: data });

@@ -5,13 +5,13 @@ import { seatsRoom } from "../../server/gateway/rooms";
 import { authOf, join } from "./fake-seat";
 import { connect, createLab, followPicture, openConsole, startServer, until } from "./harness";
 
-/** How long each picture came after the one before, by the server's clock. */
+/** Intervals between consecutive timestamps. */
 function restsOf(madeAt: readonly number[]): readonly number[] {
   return madeAt.slice(1).map((at, n) => at - (madeAt[n] ?? 0));
 }
 
-test("a server that is late tells phones less often what is new, so that heartbeats have the time; the wall shows the moment", async () => {
-  // Its clock is a fifth faster than its timers, so that all of them are late.
+test("an overloaded server backs off updates to seats but not to consoles", async () => {
+  // Run the clock 20% faster than the timers, so that every timer appears late.
   const now = performance.now.bind(performance);
   const since = now();
   const clock = vi.spyOn(performance, "now").mockImplementation(() => since + (now() - since) * 1.2);
@@ -19,7 +19,7 @@ test("a server that is late tells phones less often what is new, so that heartbe
   const lab = await createLab(server);
   const seat = await join(server, lab.code);
   const [onPhone, onWall]: [number[], number[]] = [[], []];
-  // A seat's picture has no clock in it, and when it arrives is the machine's doing: it is timed as it is sent.
+  // Seat snapshots have no timestamp and arrival times are noisy, so time them when sent.
   const { to } = Namespace.prototype;
   const sending = vi.spyOn(Namespace.prototype, "to").mockImplementation(function (this: Namespace, room) {
     if (room === seatsRoom(lab.code as LabCode, "pod-1" as PodId)) onPhone.push(performance.now());
@@ -32,7 +32,7 @@ test("a server that is late tells phones less often what is new, so that heartbe
   const reporting = setInterval(() => phone.emit("report", report()), 20);
   await until("the phone has heard for a while", () => onPhone.length > 6);
   clearInterval(reporting);
-  // The first two may be of before it knew.
+  // The first two may precede the back-off.
   expect(Math.min(...restsOf(onPhone).slice(2))).toBeGreaterThan(790);
   expect(onWall.length).toBeGreaterThan(onPhone.length + 2);
   for (const each of [seat, phone, wall.socket]) each.close();

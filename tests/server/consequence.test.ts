@@ -17,7 +17,7 @@ const podOf = (more: Partial<PodPicture> = {}, preset?: string) =>
   );
 const silent = (name: string, why: string) => aSide(name, [], { canWrite: false, why });
 
-test("of a cut one is told who can write, and why the others cannot, once for all of them", () => {
+test("a partition's description says which sides can write, and groups the rest by reason", () => {
   const cut = { do: "isolate", site: mumbai } as const;
   const told = (...sides: SidePicture[]) => consequenceOf(cut, [podOf({ sides })], true);
   expect(told(silent("The rest", "No primary is reachable"), aSide("Mumbai", [mumbai]))).toBe(
@@ -37,7 +37,7 @@ test("of a cut one is told who can write, and why the others cannot, once for al
   );
 });
 
-test("what was put right is told as right, and never as another fault", () => {
+test("a repair is never described as a fault", () => {
   const slow = { do: "link", from: mumbai, to: lima, oneWay: false, delayMs: 1000 } as const;
   const faults = reduceFaults(noFaults, slow, sites);
   expect(consequenceOf(slow, [podOf({ faults })], true)).toBe("Writes from Mumbai reach Lima 1 s later.");
@@ -51,7 +51,7 @@ test("what was put right is told as right, and never as another fault", () => {
   expect(consequenceOf({ do: "repair" }, [podOf()], false)).not.toContain("Every city is up");
 });
 
-test("of a copy that dies one is told whether the leader can go on without it", () => {
+test("a replica crash's description says whether writes continue", () => {
   const crash = { do: "crash", site: lima, disk: "kept" } as const;
   expect(consequenceOf(crash, [podOf()], true)).toBe(
     "Lima is down. Mumbai is still the primary. Replication is asynchronous, so writes continue.",

@@ -64,7 +64,7 @@ function hostOf(options: Partial<CoordinatorHostOptions> = {}) {
   return { host, sent, errors, remembered, beat };
 }
 
-test("a coordinator that fails is begun again from its memory: no epoch goes back, and its pod goes on", async () => {
+test("a crashed coordinator restarts from persisted state without regressing the epoch", async () => {
   let failNext = false;
   const brittle = (): Coordinator => {
     const real = createCoordinator();
@@ -96,7 +96,7 @@ test("a coordinator that fails is begun again from its memory: no epoch goes bac
   host.close();
 });
 
-test("a coordinator that fails at every turn gives up, and says why to whoever asks something of it", async () => {
+test("a crash-looping coordinator gives up and reports the cause to callers", async () => {
   const notes: string[] = [];
   let isBroken = false;
   const broken = (): Coordinator => {
@@ -122,7 +122,7 @@ test("a coordinator that fails at every turn gives up, and says why to whoever a
   host.close();
 });
 
-test("a store that refuses an epoch holds it back until it takes it", async () => {
+test("an epoch is withheld until the store accepts it", async () => {
   let refusals = 2;
   const kept: number[] = [];
   const { host, sent, beat } = hostOf({
@@ -143,7 +143,7 @@ test("a store that refuses an epoch holds it back until it takes it", async () =
   host.close();
 });
 
-test("across a cut the coordinator neither hears nor is told that a connection closed; pulled, it is told at once", async () => {
+test("a cut hides heartbeats and disconnects from the coordinator; a pulled cable is noticed at once", async () => {
   const { host, sent, beat } = hostOf();
   host.setConnection(mumbai, 1);
   beat();
@@ -167,7 +167,7 @@ test("across a cut the coordinator neither hears nor is told that a connection c
   host.close();
 });
 
-test("what a site held is forgotten durably before the one who asked may go on", async () => {
+test("forget() resolves only once the lost disk is recorded durably", async () => {
   let release: () => void = () => {};
   const held = new Promise<void>((resolve) => {
     release = resolve;

@@ -4,7 +4,7 @@ import { createLab, startServer, until } from "./harness";
 import { hasNginx, startNginx } from "./proxies";
 
 test.skipIf(!hasNginx)(
-  `behind the nginx of the example a class joins and is told apart by address${hasNginx ? "" : " (skipped: nginx is not installed)"}`,
+  `a seat joins through the example nginx configuration${hasNginx ? "" : " (skipped: nginx is not installed)"}`,
   async () => {
     const server = await startServer({ config: { trustProxy: 1 } });
     const proxy = await startNginx("nginx.conf", { "127.0.0.1:3000": `127.0.0.1:${server.port}` });

@@ -4,7 +4,7 @@ import { createDesertion } from "../../server/pod/connections";
 import { createTraffic } from "../../server/pod/traffic";
 import { createVirtualTiming } from "../unit/net/virtual-timing";
 
-test("a lab whose class has left costs nothing, and its clients are back a second after somebody is", () => {
+test("background traffic stops in an empty lab and resumes when a tab returns", () => {
   const timing = createVirtualTiming();
   let tabs: readonly never[] = [undefined as never];
   let asked = 0;

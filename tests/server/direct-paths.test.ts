@@ -19,7 +19,7 @@ test("in a class of forty each tab has twelve direct paths, and both ends agree 
   }
 });
 
-test("in a pod of thirteen everybody has a direct path to everybody, but for bots", () => {
+test("a pod of thirteen is a full mesh, except for bots", () => {
   const members = membersOf(13);
   for (const site of members) expect(directFrom(site, members)).toHaveLength(12);
   const [bot, ...students] = members;

@@ -5,7 +5,7 @@ import type { Outcome } from "../../lib/protocol/operation";
 import { type FakeSeat, join } from "./fake-seat";
 import { command, createLab, openConsole, startServer, until } from "./harness";
 
-/** Answers the world's clients like a healthy primary; returns what it was asked. */
+/** Answers edge requests as a healthy primary would. Returns the live list of requests. */
 function serveClients(seat: FakeSeat): EdgeRequest[] {
   const asked: EdgeRequest[] = [];
   seat.edge.on("request", (request: EdgeRequest, answer: (outcome: Outcome) => void) => {
@@ -24,7 +24,7 @@ function serveClients(seat: FakeSeat): EdgeRequest[] {
 
 const put = { f: "put", key: "x", value: "A" };
 
-test("a routed operation goes to the primary and comes back as the operation's own result", async () => {
+test("a routed operation goes to the primary and returns its outcome", async () => {
   const server = await startServer();
   const lab = await createLab(server);
   const op = { do: "op", session: "alice", site: "route", op: put };
@@ -79,7 +79,7 @@ test("an operation at a site runs inside its tab; at a site that is down it fail
   await server.close();
 });
 
-test("the world's clients write unique values at their rate, rest while the class is frozen, and stop", async () => {
+test("background traffic writes unique values, pauses while frozen and stops at rate 0", async () => {
   const server = await startServer();
   const lab = await createLab(server);
   const a = await join(server, lab.code);
@@ -106,7 +106,7 @@ test("the world's clients write unique values at their rate, rest while the clas
   await server.close();
 });
 
-test("a site cut from the edge gives its clients no answer: unknown, and the stopwatch runs until the mend", async () => {
+test("cutting the primary from the edge starts an outage that lasts until the link is mended", async () => {
   const server = await startServer();
   const lab = await createLab(server);
   const a = await join(server, lab.code);
@@ -135,7 +135,7 @@ test("a site cut from the edge gives its clients no answer: unknown, and the sto
   await server.close();
 });
 
-test("a city that is cut off answers the people who live there, and nobody else", async () => {
+test("an isolated site serves only clients in its own city", async () => {
   const server = await startServer();
   const lab = await createLab(server, { preset: "single" });
   const a = await join(server, lab.code);

@@ -9,7 +9,7 @@ import { arrival, discard, done, note, traceOf, view } from "../unit/history/eve
 import { createFakeTiming } from "../unit/runtime/fake-timing";
 import { createMemoryStore } from "./memory-store";
 
-/** A pod's evidence as it is after each start of a server on the same store. */
+/** Each `start` simulates a server restart on the same store. */
 function restartable(keep: number, clock = createServerClock()) {
   const store = createMemoryStore();
   const [lab, pod] = ["ABCDEF" as LabCode, "pod-1" as PodId];
@@ -29,7 +29,7 @@ function restartable(keep: number, clock = createServerClock()) {
   return { start, size: async () => (await store.traceSummary(lab, pod)).events };
 }
 
-test("a tab that is loaded again counts on from what has come, whether or not it is stored yet", async () => {
+test("a reloaded tab continues from the last event received, even if not yet stored", async () => {
   const { start } = restartable(100);
   const { trace } = await start();
   const mumbai = "mumbai" as SiteId;
@@ -40,7 +40,7 @@ test("a tab that is loaded again counts on from what has come, whether or not it
   expect(await heard).toBe(3);
 });
 
-test("a batch that is lost on the way is not overtaken for ever: every vote counts in the end", async () => {
+test("a lost trace batch is retransmitted, so every vote is eventually counted", async () => {
   const { start } = restartable(1_000);
   const { trace, savedBy } = await start();
   const mumbai = "mumbai" as SiteId;
@@ -77,7 +77,7 @@ test("a batch that is lost on the way is not overtaken for ever: every vote coun
     [1, 2],
     [3, 4],
   ]);
-  // The next one that is not lost is counted with its first try.
+  // After recovery, the next batch is accepted on its first attempt.
   for (let tries = 0; tries < 3; tries += 1) {
     timing.advance(2_250);
     await trace.flush();
@@ -88,7 +88,7 @@ test("a batch that is lost on the way is not overtaken for ever: every vote coun
   await trace.close();
 });
 
-test("what a power cut took from the store is missing, and the trace goes on behind it", async () => {
+test("a gap in event numbers is accepted only in the first batch after a restart", async () => {
   const { start } = restartable(1_000);
   const first = await start();
   const mumbai = "mumbai" as SiteId;
@@ -109,42 +109,39 @@ test.each([
   [1_000, 1_001],
   [3_000, 3_001],
   [8_000, 5_000],
-])(
-  "a pod with %i writes is judged after %i ms, and at once when its story takes a turn",
-  async (writes, afterMs) => {
-    let wallMs = Date.now();
-    const { trace, read } = await restartable(100_000, {
-      ...createServerClock(),
-      wall: () => wallMs,
-    }).start();
-    const tell = (site: "edge" | "coordinator", body: object) => trace.record(site, body as TraceBody);
-    tell("coordinator", view(null, 1, "active-active"));
-    for (let n = 1; n <= writes; n += 1) tell("edge", done(`old:${n}`, "mumbai"));
-    let e = 0;
-    /** Mumbai saves a write, and goes on showing another. */
-    function lose(op: string): void {
-      const events = traceOf([1, "mumbai", arrival("append", op, { [op]: 1 }, "other:1", "other:1")]);
-      e += 1;
-      void trace.accept(
-        "mumbai" as SiteId,
-        events.map((event) => ({ ...event, e })),
-      );
-      tell("edge", done(op, "mumbai"));
-    }
-    expect(read().figures).toMatchObject({ writesOk: writes, lostWrites: 0 });
-    lose("a:1");
-    wallMs += afterMs - 1;
-    expect(read().figures).toMatchObject({ writesOk: writes + 1, lostWrites: 0 });
-    wallMs += 1;
-    expect(read().figures.lostWrites).toBe(1);
-    lose("b:1");
-    tell("coordinator", { kind: "fault", verb: "heal", fields: {}, cause: "planned" });
-    expect(read().figures.lostWrites).toBe(2);
-    await trace.close();
-  },
-);
+])("with %i writes, verdicts refresh after %i ms, or at once on a key event", async (writes, afterMs) => {
+  let wallMs = Date.now();
+  const { trace, read } = await restartable(100_000, {
+    ...createServerClock(),
+    wall: () => wallMs,
+  }).start();
+  const tell = (site: "edge" | "coordinator", body: object) => trace.record(site, body as TraceBody);
+  tell("coordinator", view(null, 1, "active-active"));
+  for (let n = 1; n <= writes; n += 1) tell("edge", done(`old:${n}`, "mumbai"));
+  let e = 0;
+  /** Mumbai acknowledges a write that loses to another. */
+  function lose(op: string): void {
+    const events = traceOf([1, "mumbai", arrival("append", op, { [op]: 1 }, "other:1", "other:1")]);
+    e += 1;
+    void trace.accept(
+      "mumbai" as SiteId,
+      events.map((event) => ({ ...event, e })),
+    );
+    tell("edge", done(op, "mumbai"));
+  }
+  expect(read().figures).toMatchObject({ writesOk: writes, lostWrites: 0 });
+  lose("a:1");
+  wallMs += afterMs - 1;
+  expect(read().figures).toMatchObject({ writesOk: writes + 1, lostWrites: 0 });
+  wallMs += 1;
+  expect(read().figures.lostWrites).toBe(1);
+  lose("b:1");
+  tell("coordinator", { kind: "fault", verb: "heal", fields: {}, cause: "planned" });
+  expect(read().figures.lostWrites).toBe(2);
+  await trace.close();
+});
 
-test("figures, stopwatch, each city's count and whose writes were lost go on after a restart, though most of the trace is dropped", async () => {
+test("metrics, per-city counts and losses survive a restart after the trace is trimmed", async () => {
   const { start, size } = restartable(100);
   const first = await start();
   const gone = { ...asked(1), id: "edge-2:1" as OpId, session: "edge-2" };
@@ -186,7 +183,7 @@ test("figures, stopwatch, each city's count and whose writes were lost go on aft
   await second.trace.close();
 });
 
-test("a write that was under way when the server was killed is unknown, and counted once", async () => {
+test("a write in flight when the server dies is counted once, as unknown", async () => {
   const { start } = restartable(100);
   const first = await start();
   first.trace.record("edge", { kind: "invoke", ...asked(1) });

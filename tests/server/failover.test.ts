@@ -14,8 +14,8 @@ import { hasNginx, startNginx } from "./proxies";
 import { hasRedis, startRedis, type TestRedis } from "./redis";
 import { layWire, type Wire } from "./wire";
 
-// Two servers behind the nginx of the example, on one Redis, and a class at work. What the lab teaches is done to
-// its own servers, with the same stopwatch: the longest for which nobody could save anything.
+// Failover of the lab server itself: two servers share a Redis behind the example nginx configuration while a class
+// writes. Downtime is the longest gap between acknowledged writes.
 
 const canRun = hasRedis && hasNginx;
 const withinMs = 5_000;
@@ -26,7 +26,7 @@ let redis: TestRedis;
 let balancer: At & { readonly stop: () => Promise<void> };
 let school: Class & {
   readonly longestMs: (sinceMs: number) => number;
-  /** Nobody writes while something is looked at. */
+  /** Pauses writes while `meanwhile` runs. */
   readonly rest: (meanwhile: () => Promise<void>) => Promise<void>;
   readonly stop: () => void;
 };
@@ -43,7 +43,7 @@ async function startServer(port?: number): Promise<Server> {
   return { ...(await startProcess({ DATA_DIR: folder, ...env })), wire };
 }
 
-/** Every seat saves something ten times a second, whatever became of what it asked before. */
+/** Opens a class in which every seat writes ten times a second, open loop. */
 async function openClass(): Promise<typeof school> {
   const lab = await createLab(balancer, { title: "Our own failover" });
   const seats: WritingSeat[] = [];
@@ -80,7 +80,7 @@ async function openClass(): Promise<typeof school> {
     },
     async rest(meanwhile) {
       isWriting = false;
-      // One that is answered only while the trace is being read would be saved, and not in it.
+      // A write acknowledged while the trace is being read would be missing from it.
       await until("every write has its answer", () => unanswered === 0);
       await until("the server has heard all", () => seats.every(({ disk }) => disk.backlog.length === 0));
       await meanwhile().finally(() => {
@@ -94,7 +94,7 @@ async function openClass(): Promise<typeof school> {
   };
 }
 
-/** The server that has the class, of those that say anything; `not` is passed over. */
+/** Waits until exactly one responsive server, other than `not`, owns the lab. */
 function ownerOf(not?: Server): Promise<Server> {
   return until("one server has the class", async () => {
     const asked = servers.filter((server) => server !== not);
@@ -109,7 +109,7 @@ function ownerOf(not?: Server): Promise<Server> {
   });
 }
 
-/** Does something to the servers, and says for how long nobody could save anything until all was well again. */
+/** Injects a fault, waits for recovery and returns the downtime in ms. */
 async function during(harm: () => Promise<unknown>, isOver = true): Promise<number> {
   const fromMs = performance.now();
   await harm();
@@ -147,7 +147,7 @@ describe.skipIf(!canRun)(
       rmSync(folder, { recursive: true });
     });
 
-    test("Redis is started again, with everything it had", async () => {
+    test("Redis restarts with all its data", async () => {
       const owner = await ownerOf();
       const downMs = await during(async () => {
         await redis.kill();
@@ -157,7 +157,7 @@ describe.skipIf(!canRun)(
       expect(await ownerOf()).toBe(owner);
     });
 
-    test("Redis is started again, without its last second", async () => {
+    test("Redis restarts and loses its last second of writes", async () => {
       const downMs = await during(async () => {
         const [file = ""] = readdirSync(join(redis.folder, "appendonlydir")).filter((name) =>
           name.endsWith(".incr.aof"),
@@ -173,7 +173,7 @@ describe.skipIf(!canRun)(
       expect(downMs).toBeLessThan(withinMs);
     });
 
-    test("Redis is away for longer than a lease: the class waits, and goes on once it is back", async () => {
+    test("Redis is down for longer than a lease, and writes resume when it returns", async () => {
       let backAt = 0;
       await during(async () => {
         await redis.kill();
@@ -186,7 +186,7 @@ describe.skipIf(!canRun)(
       expect(school.longestMs(backAt)).toBeLessThan(withinMs);
     });
 
-    test("the class's server is cut off from Redis: it gives up by itself, and the other takes over", async () => {
+    test("the owner is partitioned from Redis and the other server takes over", async () => {
       const owner = await ownerOf();
       const downMs = await during(async () => {
         owner.wire.cut();
@@ -196,7 +196,7 @@ describe.skipIf(!canRun)(
       expect(downMs).toBeLessThan(withinMs);
     });
 
-    test("the class's server is frozen for longer than its lease; awake again, it changes nothing", async () => {
+    test("the owner is paused past its lease and has no effect after resuming", async () => {
       const owner = await ownerOf();
       const downMs = await during(async () => {
         owner.process.kill("SIGSTOP");
@@ -210,7 +210,7 @@ describe.skipIf(!canRun)(
       expect(await ownerOf()).not.toBe(owner);
     });
 
-    test("both servers are replaced by newer ones, one after the other", async () => {
+    test("rolling restart of both servers", async () => {
       const downMs = await during(async () => {
         for (const [index, old] of servers.entries()) {
           const gone = once(old.process, "exit");
@@ -223,7 +223,7 @@ describe.skipIf(!canRun)(
       expect(downMs).toBeLessThan(withinMs);
     });
 
-    test("the class's server is killed", async () => {
+    test("the owner is killed", async () => {
       const owner = await ownerOf();
       const downMs = await during(async () => {
         await owner.kill();

@@ -7,8 +7,8 @@ import type { View } from "../../lib/protocol/view";
 import { type At, claimSeat, connect } from "./harness";
 
 /**
- * A tab without an engine: it holds a seat and its sockets, confirms what it is told, and beats for
- * as long as the test wants it to live. What it heard is kept for the test to look at.
+ * A seat without an engine. It opens the sockets, acknowledges commands and sends heartbeats on demand. `heard`
+ * records what it received.
  */
 export type FakeSeat = {
   readonly claim: ClaimReply;
@@ -61,7 +61,7 @@ export async function open(server: At, claim: ClaimReply): Promise<FakeSeat> {
   const sockets: Socket[] = [];
   async function enter(plane: Parameters<typeof connect>[1]): Promise<Socket> {
     const socket = await connect(server, plane, auth, early).catch((error) => {
-      // One that stayed open would answer for the seat, and whoever comes back to it would get another.
+      // A socket left open would answer probes and stop the seat from being resumed.
       for (const opened of sockets) opened.close();
       throw error;
     });
@@ -124,7 +124,7 @@ export async function open(server: At, claim: ClaimReply): Promise<FakeSeat> {
   };
 }
 
-/** Listens before the socket connects, so that what the server says at once is not missed. */
+/** Call before the socket connects, so that the first messages are not missed. */
 function hear(socket: Socket, heard: FakeSeat["heard"]): void {
   socket.on("faults", (faults: FaultState, confirm: (version: number) => void) => {
     heard.faults = faults;

@@ -47,7 +47,7 @@ function offer(from: FakeSeat, to: FakeSeat): void {
   from.control.emit("signal", { to: to.claim.site, toIncarnation: to.claim.incarnation, signal });
 }
 
-test("a fault is in force in every tab when the command answers", async () => {
+test("a fault is applied in every tab before the command returns", async () => {
   const before = a.heard.faults?.version ?? 0;
   const { body } = await command(server, lab, { do: "cut", from: "mumbai", to: "frankfurt", oneWay: true });
   expect(body).toMatchObject({ ok: true, unreached: [] });
@@ -58,7 +58,7 @@ test("a fault is in force in every tab when the command answers", async () => {
   await command(server, lab, { do: "heal" });
 });
 
-test("a tab that does not confirm is named after two seconds, and the others have the fault all the same", async () => {
+test("an unresponsive tab is reported after two seconds, and the others still get the fault", async () => {
   b.control.off("faults");
   const { body } = await command(server, lab, { do: "isolate", site: "frankfurt" });
   expect(body.unreached).toEqual(["frankfurt"]);
@@ -73,7 +73,7 @@ test("a tab that does not confirm is named after two seconds, and the others hav
   await command(server, lab, { do: "heal" });
 });
 
-test("the relay carries frames between the two, not across a cut, and again after the heal", async () => {
+test("the relay drops frames across a cut and resumes after a heal", async () => {
   sendFrame(a, b);
   await until("it arrives", () => b.heard.frames.length === 1);
   expect(b.heard.frames[0]).toEqual({ from: "mumbai", bytes: 100 });
@@ -88,7 +88,7 @@ test("the relay carries frames between the two, not across a cut, and again afte
   await until("it flows again", () => b.heard.frames.length === 2);
 });
 
-test("a pulled cable refuses the signals that would mend it; a cut one does not", async () => {
+test("a pulled cable blocks WebRTC signalling; a cut does not", async () => {
   await command(server, lab, { do: "cut", from: "mumbai", to: "frankfurt" });
   offer(a, b);
   await until("a cut lets signals pass", () => b.heard.signals.length === 1);
@@ -101,7 +101,7 @@ test("a pulled cable refuses the signals that would mend it; a cut one does not"
   await until("allowed again", () => b.heard.signals.length === 2);
 });
 
-test("a site cut from the coordinator is given up by it and called cut off, for it works on, and comes back by itself", async () => {
+test("a site cut from the coordinator shows as partitioned, and recovers when the link is mended", async () => {
   const console = await openConsole(server, lab);
   const status = () => console.picture?.pods[0]?.sites.find(({ id }) => id === frankfurt)?.status;
   a.keepBeating();
@@ -117,13 +117,13 @@ test("a site cut from the coordinator is given up by it and called cut off, for 
   console.socket.close();
 });
 
-test("a pause that has a length ends by itself", async () => {
+test("a timed pause ends automatically", async () => {
   await command(server, lab, { do: "pause", site: "mumbai", forMs: 800 });
   expect(a.heard.faults?.sites[0]?.condition.paused).toBe(true);
   await until("resumed", () => a.heard.faults?.sites.length === 0);
 });
 
-test("crash and restart reach the tab, the restart with a number of its own", async () => {
+test("crash and restart reach the tab, and restart carries a new incarnation", async () => {
   expect((await command(server, lab, { do: "crash", site: "mumbai", disk: "lost" })).body.unreached).toEqual(
     [],
   );
@@ -137,7 +137,7 @@ test("crash and restart reach the tab, the restart with a number of its own", as
   ]);
 });
 
-test("a tab that says its disk is lost is answered once the coordinator has forgotten what it held", async () => {
+test("disk-lost is acknowledged after the coordinator has recorded it", async () => {
   await new Promise<void>((heard) => b.control.emit("disk-lost", heard));
   const trace = await fetch(`${server.origin}/api/labs/${lab.code}/trace`, {
     headers: { Authorization: `Bearer ${lab.key}` },
@@ -145,7 +145,7 @@ test("a tab that says its disk is lost is answered once the coordinator has forg
   expect(await trace.text()).toContain("What Frankfurt held is gone");
 });
 
-test("a verb that names a stranger, or is not one, is refused and changes nothing", async () => {
+test("invalid verbs and unknown sites are rejected with no effect", async () => {
   const before = a.heard.faults?.version;
   for (const verb of [
     { do: "cut", from: "mumbai", to: "atlantis" },
@@ -162,7 +162,7 @@ test("a verb that names a stranger, or is not one, is refused and changes nothin
   expect(a.heard.faults?.version).toBe(before);
 });
 
-test("reset empties faults and asks the coordinator for a new generation; the class stays", async () => {
+test("reset clears faults and starts a new generation without disconnecting seats", async () => {
   await command(server, lab, { do: "clock", site: "frankfurt", skewMs: 5000 });
   const generation = b.heard.view?.generation ?? 0;
   expect((await command(server, lab, { do: "reset" })).body.ok).toBe(true);
@@ -171,7 +171,7 @@ test("reset empties faults and asks the coordinator for a new generation; the cl
   expect(b.control.connected).toBe(true);
 });
 
-test("one word heals every pod of a class, pauses and clocks too", async () => {
+test("repair clears faults in every pod, including pauses and clock skew", async () => {
   const pods = await createLab(server, { sites: 1 });
   const seats = [await join(server, pods.code), await join(server, pods.code), await join(server, pods.code)];
   const console = await openConsole(server, pods);
@@ -188,7 +188,7 @@ test("one word heals every pod of a class, pauses and clocks too", async () => {
   for (const seat of seats) seat.close();
 });
 
-test("frames that travel together count one by one against a seat's pace", async () => {
+test("batched frames count individually towards the rate limit", async () => {
   const { code } = await createLab(server);
   const [from, to] = [await join(server, code), await join(server, code)];
   const frame = { site: to.claim.site, incarnation: to.claim.incarnation, bytes: new Uint8Array(1) };

@@ -14,7 +14,7 @@ afterAll(async () => {
   await server.close();
 });
 
-/** As a page of the first version connects: its address names no lab. */
+/** Connects as a first-release page does, with no lab in the query. */
 function connectAsFirst(plane: keyof typeof planes, auth: object): Socket {
   const options = { path: socketPath, transports: ["websocket"], auth, forceNew: true };
   const socket = io(`${server.origin}${planes[plane]}`, options);
@@ -22,7 +22,7 @@ function connectAsFirst(plane: keyof typeof planes, auth: object): Socket {
   return socket;
 }
 
-test("a projector of the first version goes on showing what happens", async () => {
+test("a first-release projector keeps receiving full snapshots", async () => {
   const lab = await createLab(server);
   const seen: { readonly title?: string; readonly pods?: readonly unknown[]; readonly phase?: string }[] = [];
   connectAsFirst("control", { as: "screen", code: lab.code }).on("picture", (picture) => seen.push(picture));
@@ -31,7 +31,7 @@ test("a projector of the first version goes on showing what happens", async () =
   await until("the next ones, whole as well", () => seen.length > 1 && seen.at(-1)?.pods?.length === 1);
 });
 
-test("a tab of the first version tells what it did, and then hears of parts that it has to load", async () => {
+test("a first-release seat uploads its trace, then receives the views that force a reload", async () => {
   const lab = await createLab(server);
   const claim = await claimSeat(server, lab.code);
   const control = connectAsFirst("control", authOf(claim));

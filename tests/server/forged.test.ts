@@ -48,7 +48,7 @@ function tell(seat: FakeSeat, events: readonly object[]): Promise<number> {
   return new Promise((stored) => seat.control.emit("trace", "pod-1", events, stored));
 }
 
-/** A write that nobody made: acknowledged, in a log, and then lost. */
+/** Forged events for a write that is acknowledged, logged and then discarded. */
 function ghost(n: number, epoch: number): readonly object[] {
   const op = `alice:${n}`;
   const asked = { id: op, session: "alice", f: "put", key: "x", arg: n };
@@ -64,7 +64,7 @@ function ghost(n: number, epoch: number): readonly object[] {
   ];
 }
 
-test("one student's batch makes no failover and loses no write: it is shown as a contradiction", async () => {
+test("forged events are flagged and count as neither failovers nor lost writes", async () => {
   const watch = await openConsole(server, lab);
   const told: string[] = [];
   watch.socket.on("timeline", ({ events }: TimelineUpdate) => {
@@ -105,7 +105,7 @@ test("one student's batch makes no failover and loses no write: it is shown as a
   watch.socket.close();
 });
 
-test("a number as high as numbers go silences nobody: whoever holds the site next is heard", async () => {
+test("a huge event number is rejected and does not block the site's next holder", async () => {
   const dropped = () =>
     counted(server, "faultline_messages_dropped_total", { plane: "control", error: "TRACE_NUMBER" });
   const before = await tell(forger, []);
@@ -121,7 +121,7 @@ test("a number as high as numbers go silences nobody: whoever holds the site nex
   heir.close();
 });
 
-test("a seat that talks without end pushes nobody else's words out of the pod's story", async () => {
+test("a flooding seat does not evict others' events from the timeline", async () => {
   await command(server, lab, { do: "cut", from: "mumbai", to: "virginia" });
   const from = await tell(primary, []);
   const notes = Array.from({ length: 400 }, (_, n) => ({
@@ -138,7 +138,7 @@ test("a seat that talks without end pushes nobody else's words out of the pod's 
   expect(late.events).toContainEqual(expect.objectContaining({ kind: "fault", verb: "cut" }));
 });
 
-test("what a seat tells at length is kept, and sent to no page", async () => {
+test("oversized events are stored but not broadcast", async () => {
   const from = await tell(primary, []);
   const junk = "x".repeat(10_000);
   const bodies = [

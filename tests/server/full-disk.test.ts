@@ -12,7 +12,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test("when the disk is full nothing is acknowledged that is not stored; with room again everything goes on", async () => {
+test("a full disk acknowledges nothing unstored, and the lab resumes once there is space", async () => {
   const server = await startServer({ store: await createSqliteStore(folder, { pagesMost: 60 }) });
   const lab = await createLab(server, { title: "Tuesday" });
   const seat = await join(server, lab.code);
@@ -60,7 +60,7 @@ test("when the disk is full nothing is acknowledged that is not stored; with roo
   await again.close();
 });
 
-test("when the data folder is moved away nothing is acknowledged either; put back, everything goes on", async () => {
+test("commands fail while the data folder is moved away, and succeed once it is back", async () => {
   const [here, elsewhere] = [joinPath(folder, "labs"), joinPath(folder, "moved")];
   const server = await startServer({ store: await createSqliteStore(here) });
   const lab = await createLab(server);
@@ -81,9 +81,9 @@ test("when the data folder is moved away nothing is acknowledged either; put bac
   await server.close();
 });
 
-test("when the database is damaged in the middle of a lesson it is said in words, and nothing is acknowledged", async () => {
+test("database corruption at run time is reported and commands fail", async () => {
   const here = joinPath(folder, "damaged");
-  // What is new lies in a file beside it until the first server goes.
+  // Close once to checkpoint the write-ahead log into the main file.
   await (await createSqliteStore(here)).close();
   const server = await startServer({ store: await createSqliteStore(here) });
   const lab = await createLab(server);

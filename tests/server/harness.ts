@@ -11,9 +11,9 @@ import { createMemoryStore } from "./memory-store";
 /** The real server on a free port, with placeholder pages: no build, everything else as in production. */
 export type TestServer = LabServer & { readonly origin: string; readonly errors: unknown[] };
 
-/** Where a server is, whichever process it runs in. */
+/** The address of a server, in this process or another. */
 export type At = Pick<TestServer, "origin"> & {
-  /** Tabs come back as quickly as a page does, and not at once. */
+  /** Use a real page's reconnection delays instead of retrying at once. */
   readonly isPatient?: boolean;
 };
 
@@ -73,7 +73,7 @@ export function command(server: At, lab: Created, body: unknown) {
   return post(`${server.origin}/api/labs/${lab.code}/command`, body, headers);
 }
 
-/** Opens a socket of one plane and waits until it is let in; throws the server's refusal otherwise. */
+/** Connects to one plane. Rejects with the server's error if refused. */
 export async function connect(
   server: At,
   plane: keyof typeof planes,
@@ -99,7 +99,7 @@ export async function connect(
     };
     socket.once("connect_error", refused);
     socket.once("connect", () => {
-      // From now on it tries again by itself, as a page does.
+      // Later failures reconnect automatically, as on a page.
       socket.off("connect_error", refused);
       resolve();
     });
@@ -121,10 +121,10 @@ export async function counted(
 
 type Eventually<T> = T | null | undefined | false;
 
-/** How long a busy machine takes proves nothing, so this is only for what will never happen. */
+/** Generous, so that a busy machine cannot cause a failure. */
 const patienceMs = 180_000;
 
-/** Waits until `condition` gives something; fails loudly instead of hanging. */
+/** Polls until `condition` returns a value. Throws on timeout. */
 export async function until<T>(
   what: string,
   condition: () => Eventually<T> | Promise<Eventually<T>>,
@@ -138,13 +138,13 @@ export async function until<T>(
   }
 }
 
-/** What a page is shown, from its connection on. */
+/** Applies incoming deltas and calls `onSnapshot` with each full snapshot. */
 export function followPicture(socket: Socket, look: (picture: LabPicture) => void): void {
   const follow = createFollower();
   socket.on("picture", (changes) => look(follow(changes) as LabPicture));
 }
 
-/** A console, its pictures kept. */
+/** Connects a console that tracks the latest snapshot. */
 export async function openConsole(server: At, lab: Pick<Created, "code" | "key">) {
   const watch = { picture: null as LabPicture | null };
   const auth = { as: "console", code: lab.code, key: lab.key };

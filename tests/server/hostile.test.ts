@@ -32,7 +32,7 @@ afterAll(async () => {
   expect(server.errors).toEqual([]);
 });
 
-/** Does something bad and waits until exactly this counter has named it. */
+/** Runs `act` and waits for the matching drop counter to increase. */
 async function isDropped(plane: string, error: string, act: () => void): Promise<void> {
   const total = () => counted(server, "faultline_messages_dropped_total", { plane, error });
   const before = await total();
@@ -45,7 +45,7 @@ const note = (site: string, e: number, atMs = 1) => ({
   ...{ kind: "note", text: "I was here" },
 });
 
-test("malformed and unknown messages are counted by name on every plane, and the connection goes on", async () => {
+test("malformed and unknown messages are counted on every plane without closing the connection", async () => {
   await isDropped("control", "MALFORMED", () => student.control.emit("report", { links: "none" }));
   await isDropped("control", "MALFORMED", () => student.control.emit("signal", null));
   await isDropped("control", "MALFORMED", () =>
@@ -70,7 +70,7 @@ test("malformed and unknown messages are counted by name on every plane, and the
   }
 });
 
-test("a message over 64 KB is dropped unread and counted; the next one on the same connection is heard", async () => {
+test("a message over 64 KB is dropped and counted, and the connection stays usable", async () => {
   const huge = "x".repeat(limits.frameBytesMax + 1);
   await isDropped("any", "OVERSIZE", () => student.control.emit("report", huge));
   await isDropped("any", "OVERSIZE", () =>
@@ -86,7 +86,7 @@ test("a message over 64 KB is dropped unread and counted; the next one on the sa
   expect(reading).toBeGreaterThan(0);
 });
 
-test("a seat or a screen commands nothing, whatever it says", async () => {
+test("seats and projectors cannot issue commands", async () => {
   const screen = await connect(server, "control", { as: "screen", code: lab.code });
   const before = victim.heard.faults?.version;
   const heal = { do: "isolate", site: "frankfurt", key: lab.key };
@@ -99,7 +99,7 @@ test("a seat or a screen commands nothing, whatever it says", async () => {
   screen.close();
 });
 
-test("forged epochs, views and positions change no epoch and crown nobody", async () => {
+test("forged epochs, views and positions change neither the epoch nor the primary", async () => {
   student.keepBeating();
   victim.keepBeating();
   await until("a primary reigns", () => victim.heard.view?.primary === "mumbai");
@@ -112,7 +112,7 @@ test("forged epochs, views and positions change no epoch and crown nobody", asyn
   expect(victim.heard.view).toMatchObject({ primary: "mumbai", epoch, number });
 });
 
-test("nobody traces in another site's name, nor from the future", async () => {
+test("rejects trace events for another site or from the future", async () => {
   const stored = (events: unknown[]) =>
     new Promise<number>((resolve) => victim.control.emit("trace", "pod-1", events, resolve));
   await isDropped("control", "TRACE_SITE", () =>
@@ -143,7 +143,7 @@ test("signals and frames reach only a present incarnation of the same pod", asyn
   foreigner.close();
 });
 
-test("one lab never sees another: not its pictures, its story nor its peers", async () => {
+test("snapshots, timelines and peers do not leak between labs", async () => {
   const other = await createLab(server);
   const foreigner = await join(server, other.code);
   const watch = await openConsole(server, other);
@@ -162,7 +162,7 @@ test("one lab never sees another: not its pictures, its story nor its peers", as
   foreigner.close();
 });
 
-test("a flood is slowed by name, and the next second the seat is heard again", async () => {
+test("a burst is rate-limited and the seat then recovers", async () => {
   await isDropped("coordination", "RATE", () => {
     for (let n = 0; n < 200; n += 1) victim.beat();
   });
@@ -193,7 +193,7 @@ test("guessing seats over sockets is limited like guessing codes", async () => {
   await guarded.close();
 });
 
-test("what fails for one seat ends with its message, or with its connection: the others are served on", async () => {
+test("an error while serving one seat does not affect the others", async () => {
   const guarded = await startServer();
   const mine = await createLab(guarded);
   const [first, second] = [await join(guarded, mine.code), await join(guarded, mine.code)];
@@ -222,7 +222,7 @@ test("what fails for one seat ends with its message, or with its connection: the
   await guarded.close();
 });
 
-test("deeply nested data is dropped before anything walks it, on every plane and over HTTP, and no seat suffers", async () => {
+test("deeply nested data is rejected on every plane and over HTTP without affecting seats", async () => {
   // As text: a client's own encoder would run out of stack before the server could.
   const nested = `${"[".repeat(5000)}${"]".repeat(5000)}`;
   const poison = JSON.stringify([{ ...note("mumbai", 1), kind: "fault", verb: "crash", cause: "planned" }]);
@@ -234,7 +234,7 @@ test("deeply nested data is dropped before anything walks it, on every plane and
   await isDropped("any", "TOO_DEEP", () => raw("relay", "frames", nested));
   await isDropped("any", "TOO_DEEP", () => raw("edge", "request", nested));
   expect((await post(`${server.origin}/api/labs`, `{"title":${nested}}`)).status).toBe(400);
-  // Who comes back is told the pod's story so far, which the poison would have been part of.
+  // A reconnecting seat is sent the timeline, which would have included the nested event.
   const again = await connect(server, "control", authOf(victim.claim));
   expect(await new Promise<number>((resolve) => again.emit("clock", resolve))).toBeGreaterThan(0);
   for (const socket of [student.control, student.coordination, student.relay, student.edge])

@@ -5,7 +5,7 @@ import { judgeIceServers, readConfig } from "../../server/config";
 const proof = { username: "class", credential: "north" };
 const refusalOf = (entry: unknown) => judgeIceServers("ICE_SERVERS", [entry]).refused.join();
 
-test("servers that browsers take are taken, several addresses of one too", () => {
+test("accepts valid ICE servers, including entries with several URLs", () => {
   const good = [
     { urls: "stun:192.0.2.7" },
     { urls: "stuns:stun.school.example:5349" },
@@ -20,7 +20,7 @@ test("servers that browsers take are taken, several addresses of one too", () =>
   expect(judgeIceServers("ICE_SERVERS", [several]).taken.map(({ urls }) => urls)).toEqual(several.urls);
 });
 
-test("each server that browsers refuse is named, with what is wrong with it", () => {
+test("explains why each invalid ICE server is rejected", () => {
   const wrong: readonly (readonly [unknown, RegExp])[] = [
     [{ urls: "turn:192.0.2.7:3478" }, /turn:192\.0\.2\.7:3478.*"username" and "credential"/],
     [{ urls: "turn:192.0.2.7", username: "class", credential: "" }, /"username" and "credential"/],
@@ -40,7 +40,7 @@ test("each server that browsers refuse is named, with what is wrong with it", ()
   for (const [entry, why] of wrong) expect(refusalOf(entry)).toMatch(why);
 });
 
-test("a wrong server is left out and told at the start, and the others stay", () => {
+test("an invalid ICE server is skipped with a start-up warning", () => {
   const good = { urls: "stun:192.0.2.7" };
   const config = readConfig({
     ICE_SERVERS: JSON.stringify([{ urls: "turn:192.0.2.8" }, good]),

@@ -24,7 +24,7 @@ async function start(env: Record<string, string> = {}): Promise<ServerProcess> {
   return server;
 }
 
-/** A tab whose engine takes every write. */
+/** Makes the seat acknowledge every request. */
 function takesWrites(seat: FakeSeat): void {
   const { site } = seat.claim;
   seat.edge.on("request", ({ opId }, answer) =>
@@ -38,7 +38,7 @@ function write(server: ServerProcess, lab: Created, value: string) {
   return command(server, lab, { do: "op", session: "alice", site: "route", op });
 }
 
-test("killed in the middle of writing, the server has its class writing again within 5 s of being back", async () => {
+test("after SIGKILL during a write, writes resume within 5 s of the restart", async () => {
   const first = await start();
   const lab = await createLab(first, { title: "Tuesday" });
   const seats = [await join(first, lab.code), await join(first, lab.code)];
@@ -62,9 +62,9 @@ test("killed in the middle of writing, the server has its class writing again wi
   await second.kill();
 });
 
-test("a signal to the program that started it reaches the server, which frees its port and its folder", async () => {
+test("the server exits with its parent shell, freeing its port and data folder", async () => {
   const script = new URL("./serve.ts", import.meta.url).pathname;
-  // As npm does: a shell in between, which hands no signal on.
+  // Like npm, run it through a shell that does not forward signals.
   const shell = spawn("sh", ["-c", `"${process.execPath}" --import tsx "${script}"; true`], {
     env: { ...process.env, npm_lifecycle_event: "start", PORT: "0", HOST: "127.0.0.1", DATA_DIR: folder },
     stdio: ["ignore", "pipe", "inherit"],

@@ -38,14 +38,14 @@ async function tell(lab: Created, verb: object): Promise<void> {
   expect((await command(server, lab, verb)).body).toMatchObject({ ok: true });
 }
 
-/** Leads the class through the act that has just begun as a teacher with nothing but Next, and waits for its result. */
+/** Plays the current act using only Next, and waits for its result. */
 async function play(lab: Created, console: Console, id: string): Promise<ActResult> {
   const act = () => console.picture?.lesson?.act ?? null;
   await until(`${id} begins`, () => act()?.id === id && act()?.step === "predict");
   await tell(lab, { do: "next" });
   await until(`${id} is explained`, () => act()?.step === "explain");
   const resultOf = ({ acts }: LessonPicture) => acts.find((each) => each.id === id)?.result ?? null;
-  // The last evidence comes from sites that have just met again: what has not changed for a while is all.
+  // Reconnected sites report late, so wait until the result is stable.
   let [before, sinceMs] = ["", performance.now()];
   return until(`${id} is measured`, () => {
     const result = console.picture?.lesson ? resultOf(console.picture.lesson) : null;
@@ -85,9 +85,9 @@ const acts: readonly (readonly [string, (result: ActResult) => void])[] = [
   ["your-own-system", ({ lostWrites }) => expect(lostWrites).toBe(0)],
 ];
 
-// An act is mostly waiting, and one does not need the others: each has a class of its own, side by side.
+// Acts are independent and mostly idle, so each runs concurrently in its own lab.
 describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () => {
-  test.each(acts)("%s shows what it promises", async (id, shows) => {
+  test.each(acts)("%s produces its expected result", async (id, shows) => {
     const { lab, console } = await gather("active-passive-or-active-active");
     await tell(lab, { do: "act", id });
     const result = await play(lab, console, id);
@@ -96,7 +96,7 @@ describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () =>
     console.socket.close();
   });
 
-  test("the row of an act names the system that the class chose for it, and not the one it was meant to have", async () => {
+  test("an act's result names the system actually used after reconfiguration", async () => {
     const { lab, console } = await gather("active-passive-or-active-active");
     await tell(lab, { do: "act", id: "leader-dies" });
     const own = () => console.picture?.lesson?.acts.find(({ id }) => id === "leader-dies")?.system;
@@ -114,7 +114,7 @@ describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () =>
     console.socket.close();
   });
 
-  test("whoever presses Next right after the bots were asked for has them all in the act", async () => {
+  test("Next immediately after addBots includes all the bots in the act", async () => {
     const { lab, console } = await gather("taster");
     await command(server, lab, { do: "addBots", count: 5 });
     await tell(lab, { do: "next" });
@@ -124,7 +124,7 @@ describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () =>
     console.socket.close();
   });
 
-  test("a whole lesson, from the lobby to the report that the class takes home", async () => {
+  test("runs a whole lesson from the lobby to the class report", async () => {
     const { lab, console } = await gather("taster");
     await tell(lab, { do: "next" });
     const leaderDies = await play(lab, console, "leader-dies");
@@ -143,7 +143,7 @@ describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () =>
     const lost = report.cities.flatMap(({ deeds }) => deeds.filter(({ act }) => act === "leader-dies"));
     expect(lost.reduce((sum, deed) => sum + deed.lost, 0)).toBe(leaderDies.lostWrites);
 
-    // Who was there may see every act again, long after its pod was closed.
+    // The report token opens the recordings of finished acts.
     const headers = { Authorization: `Bearer ${token}` };
     const { runs } = await (
       await fetch(`${server.origin}/api/labs/${lab.code}/recordings`, { headers })

@@ -19,13 +19,13 @@ afterEach(async () => {
   }
 });
 
-/** Sixty wrong codes, and more: what one student does to the address that a whole school has. */
+/** Exhausts the address's limit of sixty wrong codes. */
 async function guess(server: TestServer, headers: Record<string, string> = {}): Promise<readonly number[]> {
   const ask = () => fetch(`${server.origin}/api/labs/ZZZZZZ`, { headers }).then(({ status }) => status);
   return Promise.all(Array.from({ length: 100 }, ask));
 }
 
-test("one student who guesses codes locks out nobody: not the class, not the teacher, not another teacher's key", async () => {
+test("one student guessing codes locks out neither the class nor the teacher", async () => {
   const server = await start();
   const lab = await createLab(server);
   const seat = await join(server, lab.code);
@@ -50,7 +50,7 @@ test("a school of 900 behind one address joins within a minute", async () => {
   expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([200]));
 });
 
-test("a lab that somebody filled with seats nobody uses has room again within seconds", async () => {
+test("a full lab frees unused seats within seconds", async () => {
   const server = await start();
   const lab = await createLab(server, { sites: 1 });
   const used = await join(server, lab.code);
@@ -64,7 +64,7 @@ test("a lab that somebody filled with seats nobody uses has room again within se
   used.close();
 });
 
-test("one seat has one connection a plane, however many it opens", async () => {
+test("a seat is limited to one connection per plane", async () => {
   const server = await start();
   const lab = await createLab(server);
   const seat = await join(server, lab.code);
@@ -75,7 +75,7 @@ test("one seat has one connection a plane, however many it opens", async () => {
   for (const each of [seat, ...sockets]) each.close();
 });
 
-test("whoever opens screens without end has a dozen, and the class's own projector stays", async () => {
+test("projectors are limited to twelve per address, and the first stays connected", async () => {
   const server = await start();
   const lab = await createLab(server);
   const open = () => connect(server, "control", { as: "screen", code: lab.code });
@@ -87,7 +87,7 @@ test("whoever opens screens without end has a dozen, and the class's own project
   for (const each of [projector, ...others]) each.close();
 });
 
-test("a seat that floods is cut off, waits, and its neighbours notice nothing", async () => {
+test("a flooding seat is disconnected and blocked without affecting others", async () => {
   const server = await start();
   const lab = await createLab(server);
   const [flooder, other] = [await join(server, lab.code), await join(server, lab.code)];
@@ -101,7 +101,7 @@ test("a seat that floods is cut off, waits, and its neighbours notice nothing", 
   other.close();
 });
 
-test("behind a proxy, limits are those of each visitor, and addresses are the ones that work", async () => {
+test("behind a trusted proxy, rate limits and URLs use the forwarded headers", async () => {
   const plain = await start();
   const proxied = await start({ trustProxy: 1 });
   const via = (address: string) => ({
@@ -118,17 +118,17 @@ test("behind a proxy, limits are those of each visitor, and addresses are the on
   expect(direct.body.consoleUrl).toMatch(/^http:/);
 });
 
-test("a proxy may use an idle connection for as long as it keeps one: none is closed under its next request", async () => {
+test("the keep-alive timeout exceeds a reverse proxy's", async () => {
   const idleSeconds = async ({ origin }: TestServer) => {
     const { headers } = await fetch(`${origin}/healthz`);
     return Number(/^timeout=(\d+)$/.exec(headers.get("keep-alive") ?? "")?.[1]);
   };
-  // Caddy keeps them for two minutes. A browser asks again by itself, so a school's connections need not last.
+  // Caddy keeps idle connections for two minutes. Browsers retry, so direct connections can be short-lived.
   expect(await idleSeconds(await start({ trustProxy: 1 }))).toBeGreaterThan(120);
   expect(await idleSeconds(await start())).toBeLessThan(10);
 });
 
-test("however often somebody asks whether the server is ready, its disk is written to once a second", async () => {
+test("/readyz writes to the store at most once a second", async () => {
   const store = createMemoryStore();
   let writes = 0;
   const check = async () => {
@@ -143,7 +143,7 @@ test("however often somebody asks whether the server is ready, its disk is writt
   expect(writes).toBeLessThanOrEqual(1 + (performance.now() - startedAt) / 1_000);
 });
 
-test("a page that goes away in the middle of a request is no error", async () => {
+test("an aborted request is not logged as an error", async () => {
   const server = await start();
   const socket = openTcp(server.port, "127.0.0.1");
   socket.write("POST /api/labs HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 500\r\n\r\n{");

@@ -7,7 +7,7 @@ import { createLog } from "../../server/serve";
 import { createLab } from "./harness";
 import { createMemoryStore } from "./memory-store";
 
-test("the log names the lab that something happened in, and neither its key nor what a store was asked", async () => {
+test("the log includes the lab code but not its key or store commands", async () => {
   const lines = new PassThrough();
   const log = createLog("info", lines);
   const config = readConfig({ PORT: "0", HOST: "127.0.0.1" });

@@ -15,7 +15,7 @@ import { createLab, startServer } from "./harness";
 const writes = 30_000;
 const perBatch = 500;
 
-/** What the world's clients saw: each write was saved. */
+/** A trace of acknowledged edge writes. */
 function history(): readonly TraceEvent[] {
   return Array.from({ length: writes }, (_, n) => {
     const call = { id: `edge-1:${n + 1}`, session: "edge-1", f: "put", key: `k${n % 50}`, arg: n };
@@ -31,7 +31,7 @@ function stamp(e: number) {
   return { site: "edge", e, vc: { edge: e }, atMs: e, errMs: 0, wallMs: e, hlc: [e, 0] };
 }
 
-/** What `work` comes to, and the largest part of its time for which this process answered nobody. */
+/** Awaits `work`. `heldUp` is the longest event-loop stall as a fraction of its duration. */
 async function whileAt<T>(work: Promise<T>): Promise<{ readonly heldUp: number; readonly result: T }> {
   let isDone = false;
   const finished = work.finally(() => {
@@ -48,8 +48,8 @@ async function whileAt<T>(work: Promise<T>): Promise<{ readonly heldUp: number; 
 }
 
 /**
- * What is answered, as it comes: to put it together would hold up this process, and with it the server. The connection
- * is a new one, for this process was busy, and its server may be about to close one that was idle meanwhile.
+ * Downloads in chunks, since concatenating would stall the in-process server. Uses a new connection, because the
+ * server may be about to close one that sat idle during set-up.
  */
 async function piecesOf(url: string, key: string): Promise<readonly Buffer[]> {
   const headers = { Authorization: `Bearer ${key}` };
@@ -61,7 +61,7 @@ async function piecesOf(url: string, key: string): Promise<readonly Buffer[]> {
 
 const textOf = (pieces: readonly Buffer[]) => Buffer.concat(pieces).toString();
 
-test("reporting on a long trace, and taking it away, holds up no heartbeat", async () => {
+test("reporting on and downloading a long trace do not block the event loop", async () => {
   const dataDir = mkdtempSync(join(tmpdir(), "faultline-long-"));
   const store = await createSqliteStore(dataDir);
   const server = await startServer({ store });
@@ -77,7 +77,7 @@ test("reporting on a long trace, and taking it away, holds up no heartbeat", asy
 
   const report = await whileAt(ask("report"));
   expect(reportSchema.parse(JSON.parse(textOf(report.result))).ledger.ackedWrites).toBe(writes);
-  // Judged in this thread, it would be almost all of the time, in one piece.
+  // On the main thread, the analysis would stall it for almost the whole time.
   expect(report.heldUp).toBeLessThan(0.3);
 
   const trace = await whileAt(ask("trace"));

@@ -8,7 +8,7 @@ import type { Pod } from "../../server/pod/pod";
 
 const city = "lima" as SiteId;
 
-test("a student is told of a loss at once, and again when it is known who wrote over it", () => {
+test("a seat is notified of a lost write at once, and again when the winning write is known", () => {
   let why: LossReason = { kind: "rule", by: null, rule: "lww" };
   const loss = () =>
     ({ city, op: "lima.1:1", what: { f: "increment", key: "x", by: 1 }, savedBy: city, why }) as CityLoss;

@@ -5,7 +5,7 @@ import { countEvents, type LabStore, type TraceChunk } from "../../server/store/
 type Batch = { readonly row: number; readonly chunks: readonly TraceChunk[] };
 type Trace = { batches: Batch[]; nextRow: number; lastE: Record<string, number> };
 
-/** A store that forgets everything with the process. */
+/** An in-memory `LabStore`. */
 export function createMemoryStore(): LabStore {
   const logs = new Map<LabCode, LabEvent[]>();
   const ended = new Set<LabCode>();

@@ -13,7 +13,7 @@ import {
   until,
 } from "./harness";
 
-test("who has followed a class all along and who comes late see the same picture, on phones and on the wall", async () => {
+test("early and late subscribers converge on the same snapshot", async () => {
   const server = await startServer();
   const lab = await createLab(server, { sites: 3 });
   const seats = [await join(server, lab.code), await join(server, lab.code)];
@@ -56,7 +56,7 @@ function never(): never {
   throw new Error("there are two seats");
 }
 
-test("a class of forty costs its phones a fraction of the whole picture, however busy it is", async () => {
+test("with forty seats, deltas are under a fifth of the full snapshot", async () => {
   const server = await startServer();
   const lab = await createLab(server, { sites: 40 });
   const seats = await Promise.all(Array.from({ length: 40 }, () => join(server, lab.code)));
@@ -75,7 +75,7 @@ test("a class of forty costs its phones a fraction of the whole picture, however
   await server.close();
 });
 
-test("phones are sent nothing while writes are only saved and copied, and of what does happen just the change", async () => {
+test("seats get no updates for routine writes, and only deltas for other changes", async () => {
   const server = await startServer();
   const lab = await createLab(server, { sites: 4 });
   await command(server, lab, { do: "addBots", count: 3 });

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { createPace } from "../../server/lab/broadcast";
 
 const restMs = 200;
-/** Classes do not stay together: each rests up to a quarter longer. */
+/** Jitter adds up to 25% to each interval. */
 const longestRestMs = restMs * 1.25;
 
 beforeEach(() => void vi.useFakeTimers());
@@ -17,7 +17,7 @@ function createWall() {
     },
     (error) => expect(error).toBeNull(),
   );
-  /** Something to tell every 10 ms; returns how many pictures that made. */
+  /** Requests a broadcast every 10 ms and returns how many were sent. */
   function during(ms: number, when: "early" | "in turn"): number {
     const before = pictures;
     for (let atMs = 0; atMs < ms; atMs += 10) {
@@ -29,10 +29,10 @@ function createWall() {
   return { ...pace, during };
 }
 
-test("a vote is on the wall at once, however lately figures that always move were shown there", () => {
+test("an urgent update is sent at once, even just after a routine one", () => {
   const wall = createWall();
   wall.during(1_000, "in turn");
-  // Whenever it comes between two turns.
+  // Try every offset within a slot.
   for (let n = 0; n < 25; n += 1) {
     expect(wall.during(10, "early")).toBe(1);
     wall.during(2 * longestRestMs + n * 10, "in turn");
@@ -40,7 +40,7 @@ test("a vote is on the wall at once, however lately figures that always move wer
   wall.close();
 });
 
-test("what was told early took the next turn's place: a storm of votes makes no more pictures than there are turns", () => {
+test("urgent updates borrow the next slot, so the overall rate is unchanged", () => {
   const wall = createWall();
   wall.during(1_000, "in turn");
   expect(wall.during(10, "early")).toBe(1);
@@ -51,7 +51,7 @@ test("what was told early took the next turn's place: a storm of votes makes no 
   wall.close();
 });
 
-test("a room in which nobody reports anything is shown again a second after its last picture", () => {
+test("an idle room is refreshed one second after its last broadcast", () => {
   const tellAll = vi.fn();
   const pace = createPace({ soonestMs: restMs, mostMs: restMs }, tellAll, vi.fn());
   vi.advanceTimersByTime(100);

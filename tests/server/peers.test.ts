@@ -16,8 +16,7 @@ import {
 import { hasRedis, startRedis, type TestRedis, whyNoRedis } from "./redis";
 import { layWire, type Wire } from "./wire";
 
-// Two servers on one Redis, and nobody between them and their visitors: whoever comes, comes to the wrong one half of
-// the time.
+// Two servers share a Redis with no load balancer, so requests can reach the one that does not own the lab.
 
 let redis: TestRedis;
 let wire: Wire;
@@ -34,7 +33,7 @@ describe.skipIf(!hasRedis)(`two servers${whyNoRedis}`, () => {
     one = await startServer(await openPeers(`redis://127.0.0.1:${redis.port}`));
     other = await startServer(await openPeers(`redis://127.0.0.1:${wire.port}`));
     lab = await createLab(other, { title: "Tuesday" });
-    // Whoever is asked first has it.
+    // The first server to get a request takes ownership.
     await read(one);
   });
   afterAll(async () => {
@@ -43,7 +42,7 @@ describe.skipIf(!hasRedis)(`two servers${whyNoRedis}`, () => {
     await redis?.remove();
   });
 
-  test("a class is one class, whichever server each of its pages came to", async () => {
+  test("pages connected to different servers share one lab", async () => {
     expect([one, other].map(({ labs }) => labs.all().length)).toEqual([1, 0]);
     const seats = [await join(one, lab.code), await join(other, lab.code)];
     for (const seat of seats) seat.keepBeating();
@@ -61,20 +60,20 @@ describe.skipIf(!hasRedis)(`two servers${whyNoRedis}`, () => {
     for (const seat of seats) seat.close();
   });
 
-  test("an unknown code is unknown at both", async () => {
+  test("both servers return 404 for an unknown code", async () => {
     for (const { origin } of [one, other])
       expect((await fetch(`${origin}/api/labs/ZZZZZZ`)).status).toBe(404);
   });
 
-  test("only another server is believed about who asks", async () => {
+  test("forwarding headers are ignored without the peer secret", async () => {
     const headers = { "X-Forwarded-Proto": "https", "X-Faultline-Pass": "guessed" };
     expect((await read(one, headers)).joinUrls[0]).toMatch(/^http:/);
     expect((await read(other, headers)).joinUrls[0]).toMatch(/^http:/);
   });
 
-  test("a server without its Redis says that it cannot, and can as soon as it is back", async () => {
+  test("a server returns 503 without Redis and recovers when it is back", async () => {
     wire.cut();
-    // Who is waiting when its lease ends is hung up on, and asks again.
+    // Requests pending when the lease expires are aborted, so retry them.
     const isRefused = (answer: Promise<{ readonly status: number }>) =>
       answer.then(
         ({ status }) => status === 503,
@@ -90,7 +89,7 @@ describe.skipIf(!hasRedis)(`two servers${whyNoRedis}`, () => {
 });
 
 test.skipIf(!hasRedis)(
-  `a Redis that was demoted is left for its successor, which gets what it had missed${whyNoRedis}`,
+  `after a Redis failover, reconnects to the new primary and rewrites what it missed${whyNoRedis}`,
   async () => {
     const [before, after] = [await startRedis(), await startRedis()];
     const [old, successor] = [new Redis(before.port), new Redis(after.port)];
@@ -121,15 +120,12 @@ test.skipIf(!hasRedis)(
   },
 );
 
-test.skipIf(!hasRedis)(
-  `a server does not start on a Redis that only reads, and says so${whyNoRedis}`,
-  async () => {
-    const redis = await startRedis();
-    const client = new Redis(redis.port);
-    // Of itself: it reads only, and there is nobody else whom it would ask.
-    await client.replicaof("127.0.0.1", redis.port);
-    await expect(openPeers(`redis://127.0.0.1:${redis.port}`)).rejects.toThrow("READONLY");
-    client.disconnect();
-    await redis.remove();
-  },
-);
+test.skipIf(!hasRedis)(`refuses to start on a read-only Redis${whyNoRedis}`, async () => {
+  const redis = await startRedis();
+  const client = new Redis(redis.port);
+  // Replicating from itself makes it read-only without needing another server.
+  await client.replicaof("127.0.0.1", redis.port);
+  await expect(openPeers(`redis://127.0.0.1:${redis.port}`)).rejects.toThrow("READONLY");
+  client.disconnect();
+  await redis.remove();
+});

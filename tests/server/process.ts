@@ -11,7 +11,7 @@ export type ServerProcess = {
   readonly process: ChildProcess;
   /** What it wrote to stderr so far. */
   readonly complaints: () => string;
-  /** As a power cut would. */
+  /** Sends SIGKILL and waits for the exit. */
   readonly kill: () => Promise<void>;
 };
 

@@ -14,8 +14,8 @@ export const hasCaddy = hasProgram("caddy");
 export type TestProxy = At & { readonly stop: () => Promise<void> };
 
 /**
- * The nginx of an example in `server/deploy`, without its certificate and on a port of the test's own. `addresses`
- * replace those of the example.
+ * Runs nginx with an example deployment configuration, without TLS and on a free port. `addresses` replaces its
+ * upstreams.
  */
 export async function startNginx(
   example: string,
@@ -36,7 +36,7 @@ export async function startNginx(
   return running(nginx, port, folder);
 }
 
-/** The Caddy of the example, likewise. */
+/** Like `startNginx`, for the example Caddyfile. */
 export async function startCaddy(addresses: Readonly<Record<string, string>>): Promise<TestProxy> {
   const port = await freePort();
   const folder = mkdtempSync(join(tmpdir(), "faultline-caddy-"));

@@ -9,16 +9,16 @@ import { hasProgram } from "../programs";
 
 /** Whether the tests that need a real Redis can run. */
 export const hasRedis = hasProgram("redis-server");
-/** For the name of a test that is left out: nobody should take it for passed. */
+/** Title suffix that explains a skipped test. */
 export const whyNoRedis = hasRedis ? "" : " (skipped: redis-server is not installed)";
 
-/** A real Redis of the test's own, with its file synced once a second, as the docs ask for. */
+/** A private Redis with `appendfsync everysec`, as the docs recommend. */
 export type TestRedis = {
   readonly port: number;
   readonly folder: string;
-  /** As a power cut would. */
+  /** Sends SIGKILL and waits for the exit. */
   readonly kill: () => Promise<void>;
-  /** Resolves once it answers, with what it had on its disk. */
+  /** Starts from the data on disk and resolves once ready. */
   readonly start: () => Promise<void>;
   readonly remove: () => Promise<void>;
 };

@@ -13,7 +13,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test("a server that is killed and started again has its labs, seats, faults and epochs, and hurries nobody", async () => {
+test("a restart preserves labs, seats, faults and epochs, and promotes nobody before the timeout", async () => {
   const first = await startServer({ store: await createSqliteStore(folder) });
   const lab = await createLab(first, { title: "Tuesday" });
   const [a, b] = [await join(first, lab.code), await join(first, lab.code)];
@@ -37,7 +37,7 @@ test("a server that is killed and started again has its labs, seats, faults and 
   expect(picture).toMatchObject({ title: "Tuesday", locked: true });
   expect(picture.pods[0]?.view.epoch).toBe(before);
   expect(picture.pods[0]?.faults.links).toHaveLength(2);
-  // The tabs kept running: their sockets reconnect with the proof they have, no claim is needed.
+  // The tabs kept running, so they reconnect with their existing credentials and no new claim.
   const again = await open(second, a.claim);
   again.keepBeating();
   await until("the replica alone is promoted at last", () => again.heard.view?.primary === "mumbai");
@@ -53,7 +53,7 @@ test("a server that is killed and started again has its labs, seats, faults and 
   expect([...first.errors, ...second.errors]).toEqual([]);
 });
 
-test("a leader whose page is slower than the others to find a restarted server still leads", async () => {
+test("a primary that reconnects slowly after a server restart stays primary", async () => {
   const first = await startServer({ store: await createSqliteStore(folder) });
   const lab = await createLab(first);
   const [leader, other] = [await join(first, lab.code), await join(first, lab.code)];
@@ -79,7 +79,7 @@ test("a leader whose page is slower than the others to find a restarted server s
   await second.close();
 });
 
-test("a restarted server has every figure of the run and its stopwatch; a reset clears them", async () => {
+test("metrics and the current outage survive a restart; a reset clears them", async () => {
   const first = await startServer({ store: await createSqliteStore(folder) });
   const lab = await createLab(first);
   const a = await join(first, lab.code);
@@ -113,7 +113,7 @@ test("a restarted server has every figure of the run and its stopwatch; a reset 
   await second.close();
 });
 
-test("a server that is killed in the middle of an act goes on in it, with everything that was saved before", async () => {
+test("an act resumes after a restart with its acknowledged writes still counted", async () => {
   const first = await startServer({ store: await createSqliteStore(folder) });
   const lab = await createLab(first, { lesson: "taster" });
   const claims = [await claimSeat(first, lab.code), await claimSeat(first, lab.code)];
@@ -122,7 +122,7 @@ test("a server that is killed in the middle of an act goes on in it, with everyt
   await until("both are here", () => before.picture?.cities.filter(({ isHere }) => isHere).length === 2);
   await command(first, lab, { do: "next" });
   await until("the act has its pod", () => before.picture?.pods.length === 1);
-  /** Both pages are loaded anew, and now have a site to run. */
+  /** Reloads both pages, which have each been given a site. */
   const sit = async (server: typeof first) => {
     const resume = ({ seatId, secret }: ClaimReply) => claimSeat(server, lab.code, { seatId, secret });
     const seats = await Promise.all(claims.map(async (claim) => open(server, await resume(claim))));
@@ -161,7 +161,7 @@ test("a server that is killed in the middle of an act goes on in it, with everyt
   expect([...first.errors, ...second.errors]).toEqual([]);
 });
 
-test("a pause for a time ends in time, also where the server was killed meanwhile", async () => {
+test("a timed pause still ends after a restart", async () => {
   const first = await startServer({ store: await createSqliteStore(folder) });
   const lab = await createLab(first);
   await command(first, lab, { do: "pause", site: "mumbai", forMs: 1_000 });
@@ -179,7 +179,7 @@ test("a pause for a time ends in time, also where the server was killed meanwhil
   await second.close();
 });
 
-test("an epoch is sent to nobody before the store has it", async () => {
+test("an epoch is not announced until it is durable", async () => {
   const store = await createSqliteStore(joinPath(folder, "slow"));
   let release: () => void = () => {};
   const held = new Promise<void>((resolve) => {
@@ -207,7 +207,7 @@ test("an epoch is sent to nobody before the store has it", async () => {
   await server.close();
 });
 
-test("a server that is stopped while it still reads what was traced before reads no further", async () => {
+test("shutdown cancels a trace replay in progress", async () => {
   const store = await createSqliteStore(joinPath(folder, "stopping"));
   let release: () => void = () => {};
   const held = new Promise<void>((resolve) => {

@@ -32,7 +32,7 @@ function open(origin = server.origin): Device {
   return { socket, room: () => room };
 }
 
-test("devices of one network meet, signal and knock through the lab, and hear what the others found", async () => {
+test("devices on one network discover each other and exchange signals, echoes and results", async () => {
   const [laptop, phone] = [open(), open()];
   const met = await until("both are there", () => laptop.room()?.devices.length === 2 && laptop.room());
   const other = met.devices.find(({ id }) => id !== met.me)?.id;
@@ -60,7 +60,7 @@ test("devices of one network meet, signal and knock through the lab, and hear wh
   laptop.socket.close();
 });
 
-test("a room has places for a few devices, and gives them back", async () => {
+test("a full room refuses devices until one leaves", async () => {
   const devices = Array.from({ length: devicesMax }, () => open());
   await until("all are there", () => devices.every((device) => device.room()?.devices.length === devicesMax));
   const late = open();
@@ -72,7 +72,7 @@ test("a room has places for a few devices, and gives them back", async () => {
   for (const { socket } of [...devices, next]) socket.close();
 });
 
-test("a page that was forgotten open keeps its place until another device needs it", async () => {
+test("an abandoned page is evicted only when the room is full", async () => {
   const http = createServer();
   const io = new Server(http, { path: socketPath });
   let nowMs = 0;
@@ -103,7 +103,7 @@ test("a page that was forgotten open keeps its place until another device needs 
   await io.close();
 });
 
-test("devices behind one router are of one network, those in the server's own room too", () => {
+test("networkOf groups private addresses and IPv6 prefixes", () => {
   expect(networkOf("::ffff:192.168.1.7")).toBe(networkOf("10.0.0.9"));
   expect(networkOf("2001:db8:1:2::7")).toBe(networkOf("2001:db8:1:2:3::9"));
   expect(networkOf("198.51.100.7")).not.toBe(networkOf("198.51.100.8"));

@@ -41,7 +41,7 @@ function proof({ claim }: FakeSeat) {
   return { seatId: claim.seatId, secret: claim.secret };
 }
 
-test("newcomers get the next free site, then a further pod opens; wishes are granted where they can be", async () => {
+test("claims get their preferred or the next free site, then a new pod", async () => {
   const lab = await createLab(server, { sites: 3 });
   const first = await claimSeat(server, lab.code);
   const wished = await claimSeat(server, lab.code, { site: "virginia" });
@@ -57,7 +57,7 @@ test("newcomers get the next free site, then a further pod opens; wishes are gra
   expect([placeIn(back.place), back.site]).toEqual(["pod-2 1", "frankfurt"]);
 });
 
-test("a lab has a last seat", async () => {
+test("a full lab returns LAB_FULL", async () => {
   const lab = await createLab(server, { sites: 1 });
   for (let n = 0; n < limits.podsPerLab; n += 1) await claimSeat(server, lab.code);
   expect((await post(`${server.origin}/api/labs/${lab.code}/seats`, {})).body.error.code).toBe("LAB_FULL");
@@ -76,7 +76,7 @@ test("a closed tab that opens again resumes its site as a new incarnation", asyn
   });
 });
 
-test("a duplicated tab becomes a new seat, because the first one answers that it lives", async () => {
+test("a duplicated tab gets a new seat while the original answers probes", async () => {
   const lab = await createLab(server);
   const original = await sit(lab.code);
   const copy = await claimSeat(server, lab.code, proof(original));
@@ -86,7 +86,7 @@ test("a duplicated tab becomes a new seat, because the first one answers that it
   expect(original.heard.over).toBeNull();
 });
 
-test("a tab that hangs loses its seat to the one that resumes it, and is told when it wakes", async () => {
+test("an unresponsive tab is superseded by one that resumes its seat", async () => {
   const lab = await createLab(server);
   const hung = await sit(lab.code);
   hung.control.off("probe");
@@ -106,7 +106,7 @@ test("a wrong secret resumes nothing", async () => {
   expect(claim.site).not.toBe(mine.claim.site);
 });
 
-test("sockets of an older incarnation, a wrong secret or an unknown seat are refused by name", async () => {
+test("stale incarnations, wrong secrets and unknown seats are refused with specific error codes", async () => {
   const lab = await createLab(server);
   const old = await sit(lab.code);
   old.close();
@@ -121,7 +121,7 @@ test("sockets of an older incarnation, a wrong secret or an unknown seat are ref
   await expect(connect(server, "edge", { as: "screen", code: lab.code })).rejects.toThrow("FORBIDDEN");
 });
 
-test("a seat is told that there is no lab only where that is known: its tab would erase what it holds", async () => {
+test("a seat gets LAB_NOT_FOUND, which erases its data, only if the lab is known to have ended", async () => {
   const lab = await createLab(server);
   const tab = await sit(lab.code);
   tab.close();
@@ -138,7 +138,7 @@ test("a seat is told that there is no lab only where that is known: its tab woul
   expect(await claim(lab.code, proof(tab))).toMatchObject(gone);
 });
 
-test("a new socket that comes before the old one's farewell keeps the seat", async () => {
+test("a late disconnect of the old socket does not unseat the new one", async () => {
   const lab = await createLab(server);
   const console = await openConsole(server, lab);
   const tab = await sit(lab.code);
@@ -152,7 +152,7 @@ test("a new socket that comes before the old one's farewell keeps the seat", asy
   console.socket.close();
 });
 
-test("a tab that runs on when it is told to start hears its new number, under which it is let in", async () => {
+test("a tab that refuses a restart is sent its new incarnation and can connect with it", async () => {
   const lab = await createLab(server);
   const seat = await join(server, lab.code);
   const numbers: number[] = [];
@@ -166,7 +166,7 @@ test("a tab that runs on when it is told to start hears its new number, under wh
   seat.close();
 });
 
-test("a locked lab refuses newcomers and lets its own back in", async () => {
+test("a locked lab refuses new seats but lets existing ones resume", async () => {
   const lab = await createLab(server);
   const own = await sit(lab.code);
   await command(server, lab, { do: "lock" });
@@ -178,7 +178,7 @@ test("a locked lab refuses newcomers and lets its own back in", async () => {
   expect((await claimSeat(server, lab.code)).resumed).toBe(false);
 });
 
-test("a kicked tab is told, may not come back, and its site is free; incarnations there go on counting", async () => {
+test("a kick notifies the tab, revokes its seat and frees the site; incarnations keep increasing", async () => {
   const lab = await createLab(server);
   const kicked = await sit(lab.code);
   const done = await command(server, lab, { do: "kick", site: "mumbai" });
@@ -190,7 +190,7 @@ test("a kicked tab is told, may not come back, and its site is free; incarnation
   expect(next.seatId).not.toBe(kicked.claim.seatId);
 });
 
-test("peers are the other tabs of the pod, each with its incarnation, and nobody of another pod", async () => {
+test("the peer list holds the other tabs of the same pod, with their incarnations", async () => {
   const lab = await createLab(server, { sites: 2 });
   const [a, b, c] = [await sit(lab.code), await sit(lab.code), await sit(lab.code)];
   await until("a hears of b", () => a.heard.peers.length === 1);
@@ -204,7 +204,7 @@ test("peers are the other tabs of the pod, each with its incarnation, and nobody
   await until("a hears of its new start", () => a.heard.peers[0]?.incarnation === 2);
 });
 
-test("who falls silent on the relay alone is soon no longer a peer of those that heard it there, and comes back", async () => {
+test("a seat whose relay socket stalls loses its relayed peers until it reconnects", async () => {
   const lab = await createLab(server, { sites: 14 });
   const seats: FakeSeat[] = [];
   for (let n = 0; n < 14; n += 1) seats.push(await sit(lab.code));
@@ -213,10 +213,10 @@ test("who falls silent on the relay alone is soon no longer a peer of those that
   const hears = (a: FakeSeat, b: FakeSeat) => a.heard.peers.some(({ site }) => site === b.claim.site);
   await until("everybody knows everybody", () => seats.every(({ heard }) => heard.peers.length === 13));
   silent.relay.io.reconnection(false);
-  // Its frames and its pongs are stuck somewhere; nobody closes anything.
+  // Stall the socket without closing it.
   const { ws } = silent.relay.io.engine.transport as unknown as { readonly ws: Duplex };
   ws.pause();
-  // A ping comes every 3 s and is waited for 4 s, so that alone may take 7 s.
+  // Detection can take 7 s: a 3 s ping interval plus a 4 s timeout.
   await until("both ends are told", () => !hears(far, silent) && !hears(silent, far));
   expect(hears(neighbour, silent) && hears(silent, neighbour) && hears(far, neighbour)).toBe(true);
   ws.resume();
@@ -225,7 +225,7 @@ test("who falls silent on the relay alone is soon no longer a peer of those that
   await until("it is heard again", () => hears(far, silent) && hears(silent, far));
 });
 
-test("an expired lab ends: everybody is told, and nothing of it is left", async () => {
+test("an expired lab notifies its seats and is erased", async () => {
   const brief = await startServer({ config: { labTtlMs: 6000 } });
   const lab = await createLab(brief);
   const tab = await join(brief, lab.code);
@@ -235,7 +235,7 @@ test("an expired lab ends: everybody is told, and nothing of it is left", async 
   await brief.close();
 });
 
-test("a phone is told what was done to its pod, and nothing of the traffic, which only walls show", async () => {
+test("a seat's timeline has faults but no client operations", async () => {
   const lab = await createLab(server);
   const seat = await sit(lab.code, { site: "mumbai" });
   seat.edge.on("request", ({ opId }, answer) =>

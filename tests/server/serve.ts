@@ -5,8 +5,8 @@ import { startLabServer } from "../../server/lab-server";
 import { openStore, stopOnSignals } from "../../server/serve";
 import { createSqliteStore } from "../../server/store/sqlite-store";
 
-// The real server as a process of its own, which can be killed: its settings from the environment. Its only
-// page says how many bytes it holds once everything that can be thrown away is gone.
+// Runs the real server as a killable process, configured from the environment. Every page returns the heap size after
+// a garbage collection.
 const config = readConfig(process.env);
 if (!config.ok) throw new Error(config.error);
 const pagesMost = Number(process.env.PAGES_MOST ?? 0);

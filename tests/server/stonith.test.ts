@@ -10,7 +10,7 @@ import { createStonith } from "../../server/pod/stonith";
 const mumbai = "mumbai" as SiteId;
 const pune = "pune" as SiteId;
 
-/** A pod of which only what stonith looks at exists. */
+/** Stubs the parts of a pod that STONITH uses. */
 function world(failover: "lease" | "managed" = "lease") {
   const cluster = resolveCluster({ preset: "postgres-sync", failover });
   if (!cluster.ok) throw new Error(cluster.error.expected);
@@ -39,7 +39,7 @@ function world(failover: "lease" | "managed" = "lease") {
   return { state, tab, fence };
 }
 
-test("[C89] a tab that confirms its crash is proof, one that does not answer is none", async () => {
+test("[C89] fencing succeeds only if the tab confirms its crash", async () => {
   const { state, tab, fence } = world();
   state.seat = tab(1, { ok: true, value: null });
   expect(await fence(mumbai, 1)).toBe(true);
@@ -48,7 +48,7 @@ test("[C89] a tab that confirms its crash is proof, one that does not answer is 
   expect(await fence(mumbai, 1)).toBe(false);
 });
 
-test("[C89] a newer life is not stopped for an older one, and behind a cut nothing is known", async () => {
+test("[C89] a newer incarnation is not crashed, and fencing fails across a partition", async () => {
   const { state, tab, fence } = world();
   state.seat = tab(2, { ok: true, value: null });
   expect(await fence(mumbai, 1)).toBe(true);
@@ -59,7 +59,7 @@ test("[C89] a newer life is not stopped for an older one, and behind a cut nothi
   expect(state.orders).toEqual([]);
 });
 
-test("[C89] a provider reaches its machine beside the cut", async () => {
+test("[C89] managed failover fences across a partition", async () => {
   const { state, tab, fence } = world("managed");
   state.seat = tab(1, { ok: true, value: null });
   state.faults = reduceFaults(noFaults, { do: "isolate", site: mumbai }, [mumbai, pune]);
@@ -67,7 +67,7 @@ test("[C89] a provider reaches its machine beside the cut", async () => {
   expect(state.orders).toEqual([{ do: "crash", disk: "kept" }]);
 });
 
-test("[C89] a tab that is gone proves it by being gone for longer than any lease", async () => {
+test("[C89] a disconnected tab counts as fenced once its lease must have expired", async () => {
   const { state, fence } = world();
   expect(await fence(mumbai, 1)).toBe(false);
   state.now = 2000;

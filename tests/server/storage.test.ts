@@ -18,7 +18,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const lab = "ABCDEF" as LabCode;
 const pod = "pod-1" as PodId;
 
-/** What a class of nine tells in half a second, over and over. */
+/** Trace batches, each the size of half a second from a class of nine. */
 function halfSeconds(count: number): readonly (readonly TraceChunk[])[] {
   const found = scenarioNamed("paused-primary");
   const plan = found === undefined ? null : planOf(found.scenario);
@@ -32,7 +32,7 @@ function halfSeconds(count: number): readonly (readonly TraceChunk[])[] {
   });
 }
 
-/** How often the event loop comes round while `work` goes on. */
+/** Counts event-loop turns during `work`. */
 async function turnsDuring(work: () => Promise<unknown>): Promise<number> {
   let turns = 0;
   let next = setImmediate(function turn() {
@@ -46,7 +46,7 @@ async function turnsDuring(work: () => Promise<unknown>): Promise<number> {
 
 const median = (times: readonly number[]) => [...times].sort((a, b) => a - b)[times.length >> 1] ?? 0;
 
-test("a trace of 200,000 events costs as much a write as an empty one, little room, and no time of the event loop", async () => {
+test("a trace of 200,000 events stays fast to append, compact and off the event loop", async () => {
   const [store, empty] = [
     await createSqliteStore(folder),
     await createSqliteStore(joinPath(folder, "empty")),
@@ -60,7 +60,7 @@ test("a trace of 200,000 events costs as much a write as an empty one, little ro
   const turns = await turnsDuring(async () => {
     for (const batch of batches.slice(0, 100)) await write(store, batch);
   });
-  // Written in this thread, each would take one turn or two.
+  // On the main thread, each write would take only one or two turns.
   expect(turns).toBeGreaterThan(1_000);
   for (const batch of batches.slice(100, -100)) await write(store, batch);
   const [full, fresh]: [number[], number[]] = [[], []];

@@ -64,13 +64,13 @@ test("a Binding request over IPv6 is answered with the sixteen bytes of the send
   expect(Buffer.from(address).toString("hex")).toBe(`${"00".repeat(15)}01`);
 });
 
-test("a sender of IPv4 on a two-family socket is told its IPv4 address", async () => {
+test("an IPv4 sender on a dual-stack socket gets its IPv4 address", async () => {
   stun = await startStun({ port: 0, host: "::" });
   const { answers } = await ask("127.0.0.1", [bindingRequest()]);
   expect(answers[0]?.readUInt8(25)).toBe(1);
 });
 
-test("anything that is no Binding request is met with silence", async () => {
+test("ignores anything but a Binding request", async () => {
   stun = await startStun({ port: 0, host: "127.0.0.1" });
   const wrongCookie = bindingRequest();
   wrongCookie.writeUInt32BE(0, 4);
@@ -83,7 +83,7 @@ test("anything that is no Binding request is met with silence", async () => {
   expect(answers).toHaveLength(1);
 });
 
-test("a flood from one source is cut off at 500 answers a second, and nobody else pays for it", async () => {
+test("limits each source to 500 responses a second without affecting others", async () => {
   const otherSource = (await canBind("127.0.0.2")) ? "127.0.0.2" : "::1";
   stun = await startStun({ port: 0, host: otherSource === "::1" ? "::" : "0.0.0.0" });
   const flood = createSocket("udp4");
@@ -91,13 +91,13 @@ test("a flood from one source is cut off at 500 answers a second, and nobody els
   flood.on("message", () => {
     answers += 1;
   });
-  // All of it comes within one second, however long a busy machine takes.
+  // Freeze the clock so that all requests fall in one window.
   const clock = vi.spyOn(performance, "now").mockReturnValue(1_000);
   for (let i = 0; i < 2_000; i += 1) {
     await new Promise<void>((resolve) =>
       flood.send(bindingRequest(), stun?.port ?? 0, "127.0.0.1", () => resolve()),
     );
-    // The kernel's queue is short: without a breath it would drop what the responder should refuse.
+    // Yield, or the kernel's short queue drops packets before the limiter sees them.
     if (i % 20 === 19) await new Promise((resolve) => setTimeout(resolve, 1));
   }
   // Datagrams are handled in order, so when another source is answered the flood has been handled.
@@ -108,17 +108,17 @@ test("a flood from one source is cut off at 500 answers a second, and nobody els
   expect(answers).toBe(500);
 });
 
-/** Where the responder listens, and where tabs ask for it. */
+/** The responder's bind address and advertised URLs. */
 function placeOf(env: Readonly<Record<string, string>>) {
   const config = readConfig(env);
   if (!config.ok) throw new Error(config.error);
   return { listens: stunHost(config.value), asked: iceServersOf(config.value, 3000).map(({ urls }) => urls) };
 }
 
-test("tabs reach the responder wherever the proxy of their pages stands", () => {
+test("the responder is reachable in every proxy layout", () => {
   const page = "stun::3000";
   const [one, redis] = [{ TRUST_PROXY: "1" }, { REDIS_URL: "redis://10.0.0.2:6379" }];
-  // A laptop that keeps to itself, and one for its class.
+  // No proxy: loopback only, then all interfaces.
   expect(placeOf({ HOST: "127.0.0.1" })).toEqual({ listens: "127.0.0.1", asked: [page] });
   expect(placeOf({})).toEqual({ listens: "0.0.0.0", asked: [page] });
   // Behind a proxy on the same machine, and on another one.

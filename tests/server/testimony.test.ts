@@ -7,10 +7,10 @@ import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 import { createTestimony } from "../../server/pod/testimony";
 
-/** Every eighth one: they have one writer and many, failovers, resets and changes while running among them. */
+/** This sample covers primary-replica and active-active modes, failovers, resets and live reconfiguration. */
 const sample = bundledScenarios.filter((_, index) => index % 8 === 0);
 
-test("no honest site is ever contradicted, whatever befalls its cluster", () => {
+test("validation never rejects an honest site's events", () => {
   const refused = sample.flatMap(({ id, scenario }) => {
     const plan = planOf(scenario);
     if (!plan.ok) throw new Error(id);
@@ -33,7 +33,7 @@ test("no honest site is ever contradicted, whatever befalls its cluster", () => 
   expect(refused.slice(0, 10)).toEqual([]);
 });
 
-/** The simulator records at a site what an operator does to it; live, the server does. */
+/** Ignores faults: the simulator records them at the site, whereas in a live lab the server does. */
 function contradictions(id: string, told: TraceEvent, heard: readonly TraceEvent[]): readonly string[] {
   return told.kind === "fault" || heard[0] === told ? [] : [`${id}: ${JSON.stringify([told, heard[0]])}`];
 }

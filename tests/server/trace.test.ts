@@ -19,7 +19,7 @@ async function fetchTrace(server: TestServer, lab: Created, query = "") {
   return { status: response.status, lines: lines.map((line) => JSON.parse(line)) };
 }
 
-test("what a seat traces is stored once, acknowledged, and comes back as JSON lines after the header", async () => {
+test("seat events are stored once, acknowledged and exported as JSON lines after a header", async () => {
   const server = await startServer();
   const lab = await createLab(server);
   const seat = await join(server, lab.code);
@@ -27,7 +27,7 @@ test("what a seat traces is stored once, acknowledged, and comes back as JSON li
     new Promise<number>((resolve) => seat.control.emit("trace", "pod-1", events, resolve));
   expect(await send([])).toBe(0);
   expect(await send([note("mumbai", 1), note("mumbai", 2)])).toBe(2);
-  // The answer got lost: the seat sends the batch again with what has come since.
+  // Simulate a lost acknowledgement: resend the batch with a new event.
   expect(await send([note("mumbai", 1), note("mumbai", 2), note("mumbai", 3)])).toBe(3);
   await command(server, lab, { do: "cut", from: "mumbai", to: "frankfurt" });
   const { lines } = await fetchTrace(server, lab);
@@ -50,7 +50,7 @@ test("what a seat traces is stored once, acknowledged, and comes back as JSON li
   expect(server.errors).toEqual([]);
 });
 
-test("each pod has a trace of its own, which must be named where there are several", async () => {
+test("each pod has its own trace, and ?pod= is required if there are several", async () => {
   const server = await startServer();
   const lab = await createLab(server, { sites: 1 });
   const [a, b] = [await join(server, lab.code), await join(server, lab.code)];
@@ -62,7 +62,7 @@ test("each pod has a trace of its own, which must be named where there are sever
   await server.close();
 });
 
-test("a closed tab is told as an accident, an ordered crash as planned", async () => {
+test("a closed tab is traced as unplanned, a crash command as planned", async () => {
   const server = await startServer();
   const lab = await createLab(server);
   const [a, b] = [await join(server, lab.code), await join(server, lab.code)];
@@ -84,7 +84,7 @@ test("a closed tab is told as an accident, an ordered crash as planned", async (
   await server.close();
 });
 
-test("a trace is bounded: the oldest events go, and a note in it says so", async () => {
+test("a full trace drops its oldest events and records a note", async () => {
   const store = createMemoryStore();
   const options = {
     store,
@@ -128,11 +128,11 @@ test("a trace is bounded: the oldest events go, and a note in it says so", async
   expect(errors).toEqual([]);
 });
 
-test("of a site that holds more than it can tell, every write counts as held that its trace tells of", async () => {
+test("the report falls back to the trace for a site too large to inspect", async () => {
   const server = await startServer();
   const lab = await createLab(server);
   const seat = await join(server, lab.code);
-  // What a page answers whose data does not fit one frame.
+  // A page answers null if its data does not fit in one frame.
   seat.control.on("inspect", (answer) => answer(null));
   const saved = Array.from({ length: 300 }, (_, n) => {
     const id = `alice:${n + 1}` as OpId;
@@ -164,7 +164,7 @@ test("of a site that holds more than it can tell, every write counts as held tha
   expect(server.errors).toEqual([]);
 });
 
-test("the report judges the trace so far and what the sites hold now", async () => {
+test("the report combines the trace with the sites' current data", async () => {
   const server = await startServer();
   const lab = await createLab(server);
   const seat = await join(server, lab.code);
@@ -213,8 +213,8 @@ test("the report judges the trace so far and what the sites hold now", async () 
   expect(report.final).toEqual({ mumbai: state });
   expect(report.ledger).toMatchObject({ ackedWrites: 1, surviving: 1, unaccounted: 0 });
   expect((await fetch(`${server.origin}/api/labs/${lab.code}/report`)).status).toBe(401);
-  // What a site held when its tab was closed counts as held: the class has gone home, its writes have not.
-  // Of one that it had saved and not yet told of, nobody can say more than that.
+  // A closed tab's traced writes count as surviving. An acknowledged write whose append was never traced is
+  // unaccounted for, not lost.
   const untold = { ...call, id: "alice:2", key: "y" };
   const last = { kind: "ok", ...untold, value: null, version: "alice:2", servedBy: "mumbai", epoch: 1 };
   await new Promise((stored) =>
@@ -240,7 +240,7 @@ test("the report judges the trace so far and what the sites hold now", async () 
   expect(server.errors).toEqual([]);
 });
 
-test("vector clocks travel as rows and come back with their names: what was received was sent before", async () => {
+test("compact vector clocks are expanded on export and preserve causality", async () => {
   const server = await startServer();
   const lab = await createLab(server, { sites: 3, preset: "yjs" });
   await command(server, lab, { do: "addBots", count: 3 });
@@ -261,7 +261,7 @@ test("vector clocks travel as rows and come back with their names: what was rece
   await server.close();
 });
 
-test("each event keeps its row, a ditto too, where others of its batch are known already, and no text is taken for a clock", async () => {
+test("compact clocks stay aligned in a partly duplicate batch, and event text is never parsed as a clock", async () => {
   const server = await startServer();
   const lab = await createLab(server);
   const seat = await join(server, lab.code);
@@ -280,7 +280,7 @@ test("each event keeps its row, a ditto too, where others of its batch are known
   await server.close();
 });
 
-test("the report replays what happened, though a write is often told of first by a site that copied it", async () => {
+test("the report replays in causal order even if a replica reports a write first", async () => {
   const server = await startServer();
   const lab = await createLab(server, { sites: 3, preset: "dynamodb-global-tables" });
   await command(server, lab, { do: "addBots", count: 3 });
@@ -293,7 +293,7 @@ test("the report replays what happened, though a write is often told of first by
       return reads.every(({ body }) => body.status === "ok" && body.value === value);
     });
   await allShow(null);
-  // Each vote is made where all earlier ones have come: no two meet, whatever the rule.
+  // Each vote waits for the previous one to replicate, so none conflict under any merge rule.
   for (const [before, site] of [...sites, ...sites, ...sites].entries()) {
     await ask(site, { f: "increment", by: 1 });
     await allShow(before + 1);

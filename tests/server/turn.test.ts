@@ -3,7 +3,7 @@ import { readConfig } from "../../server/config";
 import { turnServers } from "../../server/turn";
 import { claimSeat, createLab, startServer } from "./harness";
 
-test("a seat's credentials are those that coturn expects of its secret, and end a day later", () => {
+test("credentials follow coturn's shared-secret scheme and expire after a day", () => {
   const turn = { urls: ["turn:192.0.2.7:3478", "turns:192.0.2.7:443"], secret: "north" };
   // printf '1700086400:mumbai' | openssl dgst -sha1 -hmac north -binary | base64
   const proof = { username: "1700086400:mumbai", credential: "PMTdfInvKj8deQBOVU2u3IE1bpk=" };
@@ -14,7 +14,7 @@ test("a seat's credentials are those that coturn expects of its secret, and end 
   expect(turnServers(null, "mumbai", 0)).toEqual([]);
 });
 
-test("every seat gets credentials of its own beside the other servers; half a setting is refused", async () => {
+test("each seat gets its own credentials; TURN_URL and TURN_SECRET must be set together", async () => {
   const env = { PORT: "0", HOST: "127.0.0.1", TURN_URL: "turn:192.0.2.7:3478", TURN_SECRET: "north" };
   const config = readConfig(env);
   if (!config.ok) throw new Error(config.error);

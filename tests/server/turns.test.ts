@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createTurns } from "../../server/http/router";
 
-test("whoever asks for a hundred things waits for himself: his neighbour's is the next", async () => {
+test("a backlog from one address does not delay another", async () => {
   const done: string[] = [];
   const inTurn = createTurns();
   const ask = (from: string) => inTurn(from, () => void done.push(from));

@@ -12,7 +12,7 @@ import { storeVersion } from "../../server/store/version";
 import { claimSeat, connect, followPicture, startServer, until } from "./harness";
 
 type Row = Readonly<Record<string, string | number>>;
-/** A lab as the first version kept it: its class had joined, broken a link and begun to write. */
+/** A version 0 lab with a seat, a link fault and some writes. */
 type OldLab = {
   readonly code: string;
   readonly key: string;
@@ -29,7 +29,7 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** A data folder of the first version; `change` may damage an event on the way. */
+/** Creates a version 0 data folder. `change` can corrupt its events. */
 function oldFolder(
   name: string,
   endsInMs: number,
@@ -61,7 +61,7 @@ function oldFolder(
 
 const headers = { Authorization: `Bearer ${old.key}` };
 
-test("a lab of the first version goes on: its seats, its faults, its trace and its key", async () => {
+test("a version 0 lab migrates with its seats, faults, trace and key", async () => {
   let isTold = false;
   const onOlder = () => {
     isTold = true;
@@ -89,7 +89,7 @@ test("a lab of the first version goes on: its seats, its faults, its trace and i
   expect(server.errors).toEqual([]);
 });
 
-test("a lab that cannot be read says so to its teacher, hurts no other, and still ends when it should", async () => {
+test("an unreadable lab reports an error to its teacher and still expires", async () => {
   const spoil = (json: string) => (json.includes('"seat-claimed"') ? '{"type":"of a later version"}' : json);
   const server = await startServer({ store: await createSqliteStore(oldFolder("spoilt", 8_000, spoil)) });
   const ask = async () => (await fetch(`${server.origin}/api/labs/${old.code}`, { headers })).json();
@@ -104,7 +104,7 @@ test("a lab that cannot be read says so to its teacher, hurts no other, and stil
   await left.close();
 });
 
-test("a folder of a later version is left as it is, and the sentence names both and the way back", async () => {
+test("a newer data folder is refused with both versions and a restore command", async () => {
   const path = oldFolder("later", 3_600_000);
   const opened = await createSqliteStore(path);
   await opened.close();
@@ -124,7 +124,7 @@ test("a folder of a later version is left as it is, and the sentence names both 
   await back.close();
 });
 
-test("a lab that is erased is gone from the copy too, and an empty copy goes with it", async () => {
+test("erasing a lab removes it from the migration backup, which is deleted once empty", async () => {
   const path = oldFolder("erased", 3_600_000);
   const store = await createSqliteStore(path);
   expect(existsSync(join(path, "labs-version-0.db"))).toBe(true);

@@ -12,7 +12,7 @@ afterAll(async () => {
   expect(server.errors).toEqual([]);
 });
 
-/** Asks one thing after the other on one connection, each time for another protocol, and tells how each is answered. */
+/** Sends requests with an `Upgrade` header in turn on one connection, and returns their statuses. */
 async function ask(upgrade: string, requests: readonly (readonly [line: string, body?: string])[]) {
   const socket = connect(server.port, "127.0.0.1");
   let heard = "";
@@ -31,13 +31,13 @@ async function ask(upgrade: string, requests: readonly (readonly [line: string, 
   return answers().map((answer) => Number(answer.slice(-3)));
 }
 
-test("who offers HTTP/2 is answered in HTTP/1.1, whatever is asked, and the connection goes on", async () => {
+test("an h2c upgrade is ignored and the HTTP/1.1 connection stays usable", async () => {
   const handshake = `GET ${socketPath}/?EIO=4&transport=polling`;
   expect(await ask("h2c", [["GET /"], ["POST /api/labs", "{}"], [handshake], ["GET /healthz"]])).toEqual([
     200, 201, 200, 200,
   ]);
 });
 
-test("a WebSocket where nobody serves one gets an answer too", async () => {
+test("a WebSocket upgrade on another path gets a normal response", async () => {
   expect(await ask("websocket", [["GET /healthz"], ["GET /"]])).toEqual([200, 200]);
 });

@@ -2,12 +2,12 @@ import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { connect, createServer, type Socket } from "node:net";
 
-/** A network cable to a port of this machine, which can be cut: nothing comes through then, and nobody is told. */
+/** A TCP proxy to a local port. Cutting it stalls traffic without closing connections. */
 export type Wire = {
   readonly port: number;
   readonly cut: () => void;
   readonly mend: () => void;
-  /** Leads to another port from now on; what is connected stays connected, as when a name changes its address. */
+  /** Redirects new connections and keeps existing ones, like a DNS change. */
   readonly leadTo: (port: number) => void;
   readonly close: () => void;
 };

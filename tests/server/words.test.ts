@@ -16,7 +16,7 @@ import { readConfig } from "../../server/config";
 import { explainStartError } from "../../server/start-error";
 import { createSqliteStore } from "../../server/store/sqlite-store";
 
-test("the classroom's network comes before containers, VPNs and addresses that nobody gave", () => {
+test("LAN addresses rank above container, VPN and link-local ones", () => {
   const ranked = rankAddresses([
     { name: "docker0", address: "172.17.0.1" },
     { name: "utun3", address: "10.8.0.2" },
@@ -34,7 +34,7 @@ test("the classroom's network comes before containers, VPNs and addresses that n
   expect(ranked.slice(3).every(({ label }) => label.endsWith("virtual"))).toBe(true);
 });
 
-test("every setting is explained, and a wrong one is refused by name with where help is", () => {
+test("help lists the settings, and errors name each invalid one", () => {
   for (const name of ["PORT", "HOST", "DATA_DIR", "PUBLIC_URL", "ICE_SERVERS", "LAB_TTL_HOURS"]) {
     expect(helpText()).toContain(name);
   }
@@ -49,7 +49,7 @@ test("every setting is explained, and a wrong one is refused by name with where 
   }
 });
 
-test("a taken port and a folder that cannot be written are told in words with a way out", async () => {
+test("port and data folder errors are explained with a remedy", async () => {
   const config = readConfig({ PORT: "4000", DATA_DIR: "somewhere" });
   if (!config.ok) throw new Error(config.error);
   const taken = createServer();
@@ -69,7 +69,7 @@ test("a taken port and a folder that cannot be written are told in words with a 
     return explainStartError(refused, config.value);
   };
   expect(await refusalOf("file/data")).toMatch(/data folder somewhere cannot be written.*--data-dir/);
-  // No mode stops root, so that a folder in the file's place has to: the system refuses both in the same way.
+  // Root ignores file modes, so also put a directory in the lock file's place, which fails the same way.
   mkdirSync(join(folder, "read-only", "faultline.lock"), { recursive: true });
   chmodSync(join(folder, "read-only"), 0o555);
   expect(await refusalOf("read-only")).toMatch(/data folder somewhere cannot be written.*--data-dir/);
@@ -101,7 +101,7 @@ function viewOf(preset: string, primary: SiteId | null): View {
 }
 const cityOf = (site: SiteId) => site.toUpperCase();
 
-test("where every site passes on what it receives, a cut with a way round is told with that way", () => {
+test("in active-active mode, the hint shows the route around a cut link", () => {
   const view = viewOf("dynamodb-global-tables", null);
   const cut = reduceFaults(noFaults, { do: "cut", from: mumbai, to: delhi, oneWay: false }, sites);
   expect(hintsFor(view, cut, sites, cityOf)).toEqual([
@@ -114,7 +114,7 @@ test("where every site passes on what it receives, a cut with a way round is tol
   expect(hintsFor(view, noFaults, sites, cityOf)).toEqual([]);
 });
 
-test("with one writer a cut is told by who no longer hears the primary", () => {
+test("in primary-replica mode, the hint names the replicas cut off from the primary", () => {
   const view = viewOf("postgres-async", mumbai);
   const cut = reduceFaults(noFaults, { do: "cut", from: mumbai, to: delhi, oneWay: true }, sites);
   expect(hintsFor(view, cut, sites, cityOf)).toEqual([
@@ -126,7 +126,7 @@ test("with one writer a cut is told by who no longer hears the primary", () => {
   );
 });
 
-test("partitioned are the sites outside the primary's part; where nobody is primary, outside the larger one", () => {
+test("sites outside the primary's side are partitioned, or outside the larger side if there is no primary", () => {
   const split = reduceFaults(noFaults, { do: "partition", groups: [[mumbai], [pune, delhi]] }, sites);
   expect([...partitionedSites(mumbai, split, sites)]).toEqual([pune, delhi]);
   expect([...partitionedSites(null, split, sites)]).toEqual([mumbai]);
@@ -135,7 +135,7 @@ test("partitioned are the sites outside the primary's part; where nobody is prim
   expect(partitionedSites(mumbai, oneLink, sites).size).toBe(0);
 });
 
-test("a lab may be made for a bundled scenario: its cities, its cluster; more sites than it has are filled up", () => {
+test("a lab can be planned from any bundled scenario, with extra sites added on request", () => {
   const plan = planLab({ scenario: bundledScenarios[0]?.id, sites: 6 });
   if (!plan.ok) throw new Error(plan.error);
   const told = bundledScenarios[0]?.scenario.sites ?? [];

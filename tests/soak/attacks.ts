@@ -2,7 +2,7 @@ import type { Random } from "../../lib/kernel/random";
 import { planes } from "../../lib/protocol/lab/wire";
 import type { FakeSeat } from "../server/fake-seat";
 
-/** One well-formed message of every plane, as text on the wire; a mutation of it is what a hostile tab sends. */
+/** Well-formed wire messages for each plane, used as fuzzing seeds. */
 const messages: Readonly<Record<keyof typeof planes, readonly string[]>> = {
   control: [
     '["trace","pod-1",[{"site":"mumbai","e":1,"vc":{"mumbai":1},"atMs":1,"errMs":0,"wallMs":0,"hlc":[0,0],"kind":"note","text":"x"}]]',
@@ -40,7 +40,7 @@ export function attack(seat: FakeSeat, random: Random, count: number): void {
     for (let n = 0; n < count; n += 1) {
       const text = messages[plane][random.below(messages[plane].length)] ?? "";
       engine.write(`2${planes[plane]},${mutated(text, random)}`);
-      // What the server has asked is answered with anything, too.
+      // Also send garbage acknowledgements.
       engine.write(`3${planes[plane]},${random.below(50)}[${pieces[random.below(pieces.length)]}]`);
     }
     if (plane === "relay")
@@ -48,7 +48,7 @@ export function attack(seat: FakeSeat, random: Random, count: number): void {
   }
 }
 
-/** Another value in place of one, a piece cut out, or everything nested; the brackets mostly still match. */
+/** Replaces one value, truncates the message, or returns deeply nested arrays. */
 function mutated(text: string, random: Random): string {
   const values = [...text.matchAll(/(?<=[:,[])(-?\d+|"[^"]*"|null|true|false)(?=[,\]}])/g)].slice(1);
   const value = values[random.below(values.length)];

@@ -1,18 +1,18 @@
 import type { At } from "../server/harness";
 import { type Class, pause, tell } from "./troubles";
 
-/** A server of a few classes holds no more than this, however long it has been at work. */
+/** Heap limit for a server with a few classes, however long it runs. */
 const heapMostMb = 150;
 
-/** Where this process was away for longer, its seats were silent: that somebody else came to lead is right then. */
+/** If the test process stalled for longer, its seats missed heartbeats and a failover is legitimate. */
 const ownDelayMostMs = 1_000;
 
-/** What the server holds after everything that can be thrown away is gone. */
+/** The server's heap size after garbage collection. */
 export async function heapMb(server: At): Promise<number> {
   return Math.round(Number(await (await fetch(`${server.origin}/heap`)).text()) / 1e6);
 }
 
-/** What is wrong in the end, a sentence each. `ownDelayMs`: the longest for which this process did nothing. */
+/** Lists invariant violations. `ownDelayMs` is the test process's longest stall. */
 export async function findings(
   server: At,
   classes: readonly Class[],
@@ -56,7 +56,7 @@ async function findingsOf(server: At, each: Class): Promise<readonly string[]> {
   ].map((text) => `${lab.code}: ${text}`);
 }
 
-/** Nothing was done to this class but that its server was killed: whoever led it leads it still. */
+/** The control class suffers only server faults, so its primary must never change. */
 async function touched(server: At, quiet: Class): Promise<readonly string[]> {
   const views = (await traceOf(server, quiet)).split("\n").filter((line) => line.includes('"kind":"view"'));
   const reigns = views.flatMap((line) => {
@@ -74,7 +74,7 @@ async function touched(server: At, quiet: Class): Promise<readonly string[]> {
 
 const afterAll = "after all";
 
-/** What a class is told once everything is healed, and still gets nothing saved; null where it does. */
+/** Heals the lab and retries a write. Returns null on success, or the last failure. */
 async function lastRefusal(server: At, { lab }: Class): Promise<string | null> {
   await tell(server, lab, { do: "heal" });
   const endsAt = performance.now() + 15_000;

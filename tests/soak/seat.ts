@@ -3,15 +3,15 @@ import { comeBackWhenRefused } from "../../lib/session/server/plane";
 import { type FakeSeat, join, open } from "../server/fake-seat";
 import { type At, claimSeat } from "../server/harness";
 
-/** What a tab has on its disk: it is still there when the page is loaded anew. */
+/** State that survives a page reload. */
 type Disk = { readonly epochs: number[]; backlog: { readonly e: number }[]; count: number };
 
-/** A seat that takes every write, tells it in its trace, and tells it again until the server holds it. */
+/** A seat that acknowledges and traces every write, resending its trace until it is stored. */
 export type WritingSeat = FakeSeat & { readonly disk: Disk };
 
 const tellEveryMs = 250;
 
-/** Takes a seat, or with `before` the same one as a page that was loaded anew. */
+/** Claims a seat, or resumes `before` as a reloaded page would. */
 export async function sit(server: At, code: string, before: WritingSeat | null = null): Promise<WritingSeat> {
   before?.close();
   const seat = await (before === null ? join(server, code) : resume(server, code, before));
@@ -55,7 +55,7 @@ export async function sit(server: At, code: string, before: WritingSeat | null =
   };
 }
 
-/** Who has flooded the server waits until it may come back, as a page does. */
+/** Retries, since a seat that has flooded the server is blocked for a while. */
 async function resume(server: At, code: string, { claim }: WritingSeat): Promise<FakeSeat> {
   const { seatId, secret } = claim;
   for (let tries = 0; ; tries += 1) {

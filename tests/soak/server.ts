@@ -24,7 +24,7 @@ function wishes() {
   return { minutes, count, seed, names };
 }
 
-/** The server as it is now: started again on the same port and folder whenever something kills it. */
+/** Starts a server that can be restarted on the same port and data folder. */
 async function openServer(dataDir: string) {
   let server = await startProcess({ DATA_DIR: dataDir });
   return {
@@ -46,7 +46,7 @@ async function openClass(server: ServerProcess, title: string): Promise<Class> {
   return { lab, seats, saved: new Set() };
 }
 
-/** One writer a class, who goes on whatever happens to the server. */
+/** Writes continuously to one class, through any server fault. */
 async function write(
   server: () => ServerProcess,
   { lab, saved }: Class,

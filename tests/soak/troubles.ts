@@ -4,25 +4,25 @@ import type { ServerProcess } from "../server/process";
 import { attack } from "./attacks";
 import { sit, type WritingSeat } from "./seat";
 
-/** A class that writes, and every write of which its client was told that it is saved. */
+/** A lab under load. `saved` holds the values of its acknowledged writes. */
 export type Class = {
   readonly lab: Created;
   readonly seats: WritingSeat[];
   readonly saved: Set<string>;
 };
 
-/** What befalls a server. The first class is only looked on by: nothing is done to it, and nothing may reach it. */
+/** Context for injecting one fault. `others` excludes the first class, an untouched control. */
 export type Round = {
   readonly random: Random;
   readonly others: readonly Class[];
   readonly server: () => ServerProcess;
-  /** Kills it as a power cut would, and starts it again; its database may grow to `pagesMost`. */
+  /** Kills and restarts the server, optionally capping the database's page count. */
   readonly restart: (pagesMost?: number) => Promise<void>;
 };
 
 export const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** A server that does not answer is one of the troubles. */
+/** Sends a command. Returns `{}` if the server is down, which is expected here. */
 export function tell(server: At, lab: Created, body: object): Promise<Record<string, unknown>> {
   return command(server, lab, body).then(
     ({ body: answer }) => answer,
@@ -37,7 +37,7 @@ export const troubles: Readonly<Record<string, (round: Round) => Promise<void>>>
     await pause(3_000);
     await restart();
   },
-  /** Others take nine tenths of the processor. */
+  /** Leaves the server a tenth of the CPU time. */
   async starve({ server }) {
     const { process: starved } = server();
     for (let n = 0; n < 40; n += 1) {
@@ -47,14 +47,14 @@ export const troubles: Readonly<Record<string, (round: Round) => Promise<void>>>
       await pause(10);
     }
   },
-  /** One tab of a class sends garbage, and perhaps makes itself unheard: its class must not notice. */
+  /** One tab per class sends garbage. The rest of its class must be unaffected. */
   async attack({ others, random }) {
     for (let n = 0; n < 10; n += 1) {
       for (const { seats } of others) for (const seat of seats.slice(0, 1)) attack(seat, random, 5);
       await pause(100);
     }
   },
-  /** A whole class does, and silences itself; once its pages are loaded anew it is a class like any other. */
+  /** A whole class sends garbage, and must work normally after reloading. */
   async "hostile class"({ others, server, random }) {
     for (let n = 0; n < 40; n += 1) {
       for (const seat of others[0]?.seats ?? []) attack(seat, random, 5);
