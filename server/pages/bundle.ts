@@ -10,7 +10,7 @@ import postcss from "postcss";
 
 export const root = fileURLToPath(new URL("../..", import.meta.url));
 
-/** Something that a page loads beside its code: a Worker's program, or data. */
+/** Matches a module-relative asset URL: a Worker script or a data file. */
 const beside = /new URL\("(\.\/[^"]+)", import\.meta\.url\)/g;
 
 export const common = {
@@ -20,16 +20,16 @@ export const common = {
 
 const inProduction = { "process.env.NODE_ENV": '"production"' };
 export const inOneFile = { ...inProduction, FAULTLINE_WITHOUT_SANDBOX: "true" };
-/** `toRoot`: how a page gets to the folder that holds all of them. */
+/** Compile-time constants. `toRoot` is the path from a page to the site root. */
 export const settings = (toRoot: string) => ({ ...inProduction, FAULTLINE_ROOT: JSON.stringify(toRoot) });
 
 type Pages = {
-  /** Of their files in `app/_files`. */
+  /** Entry point names, without folder or extension. */
   readonly names: readonly string[];
   readonly define: Readonly<Record<string, string>>;
 };
 
-/** Writes the code of pages into one folder. They share what they have in common, and so do their Workers. */
+/** Bundles the pages and their Workers into one folder, with code splitting. */
 export async function writeCode(folder: string, { names, define }: Pages): Promise<Metafile> {
   const output = { format: "esm", splitting: true, outdir: folder, write: true } as const;
   const options = { ...common, ...output, define };
@@ -44,7 +44,7 @@ export async function writeCode(folder: string, { names, define }: Pages): Promi
   return metafile;
 }
 
-/** The files that a page needs for these sources, its own first: named in the page, they come all at once. */
+/** The entry chunks of `sources`, each followed by its transitive static imports, for preloading. */
 export function loadedWith({ outputs }: Metafile, sources: readonly string[]): readonly string[] {
   const found = new Set<string>();
   const find = (output: string): void => {
@@ -60,7 +60,7 @@ export function loadedWith({ outputs }: Metafile, sources: readonly string[]): r
   return [...found];
 }
 
-/** Files that stand in one folder: what is loaded beside the code is `found`, and named as it will be there. */
+/** Rewrites asset URLs to their names in the output folder, and collects their source paths in `found`. */
 function besideInFolder(found: Set<string>): Plugin {
   return besideTheCode((path) => {
     found.add(path);
@@ -68,7 +68,7 @@ function besideInFolder(found: Set<string>): Plugin {
   });
 }
 
-/** One file: a Worker's program is a text in it, and data stays behind. */
+/** For the single-file build: inlines Workers as blob URLs and omits data files. */
 export function besideInside(): Plugin {
   return besideTheCode((path, names) => {
     if (!path.endsWith(".ts")) return `new URL("about:blank")`;

@@ -58,8 +58,8 @@ async function writeSite(folder: string, address: string): Promise<void> {
 }
 
 /**
- * A page's code is asked for by the page itself, so that the docs load none of it, and all of it at once. What the page is to
- * show (`facts`) stands beside it.
+ * Returns a renderer for page bodies. Each body preloads its own chunks, so the docs load none. `facts` holds data
+ * attributes for the root element.
  */
 const pagesIn =
   (code: Metafile) =>
@@ -70,7 +70,7 @@ const pagesIn =
     return `${check}${links.join("")}<div id="page"${facts}></div><script type="module" src="../files/${name}.js"></script>`;
   };
 
-/** The list of outages, each with the strip of its run, and a page for each that can be sent to somebody. */
+/** Writes the outage list, and a shareable page with a preview image for each outage. */
 async function writeNews(folder: string, address: string, pageOf: ReturnType<typeof pagesIn>): Promise<void> {
   const strips = outageStrips();
   const list = pageOf("news", ` data-strips='${JSON.stringify(strips)}'`);
@@ -113,7 +113,7 @@ function write(
 ): void {
   const toRoot = rootFrom(name);
   const file = join(folder, name, inFolder);
-  // Links of the docs begin at the root of a server; here they lead from one file to another.
+  // Rewrite root-relative links as relative file links.
   const linked = body.replaceAll(
     /href="\/([a-z0-9/.-]*)(?=[?#"])/g,
     (_, path: string) => `href="${toRoot}${path.endsWith(".html") ? path : posix.join(path, "index.html")}`,

@@ -1,17 +1,14 @@
 import { build } from "esbuild";
 import { besideInside, common, inlineFonts, inOneFile, settings, styles } from "./bundle";
 
-/**
- * `/solo` as one HTML file that asks nobody for anything. Whoever saves a run writes its link into the empty
- * element `run`.
- */
+/** Builds `/solo` as a self-contained HTML file. Saving a run writes its link into the empty `#run` element. */
 export async function oneFile(): Promise<string> {
   const { outputFiles } = await build({
     ...{ ...common, entryPoints: ["app/_files/one-file.tsx"], format: "iife" },
     ...{ define: { ...settings(""), ...inOneFile }, plugins: [besideInside()] },
   });
   const style = `${await inlineFonts("@fontsource-variable/geist/index.css")}${await styles()}`;
-  // A script ends at the first such tag, also within a text.
+  // HTML ends a script at the first closing tag, even inside a string.
   const program = (outputFiles[0]?.text ?? "").replaceAll("</script", "<\\/script");
   return `<!doctype html>
 <html lang="en">

@@ -6,7 +6,7 @@ import { outages } from "../../lib/lesson/outages/all";
 import type { Outage } from "../../lib/lesson/outages/outage";
 import { root } from "./bundle";
 
-/** The size of a link's preview, as social networks ask for it. */
+/** The standard Open Graph image size. */
 const size = { width: 1200, height: 630 } as const;
 const strip = { width: 1072, height: 150 } as const;
 const colour = { canvas: "#f7f8fa", text: "#14181f", muted: "#525b69", served: "#429e81" } as const;
@@ -19,7 +19,7 @@ const font = (weight: "Regular" | "Bold") => ({
 const box = (style: Readonly<Record<string, string | number>>, ...children: readonly ReactNode[]) =>
   createElement("div", { style: { display: "flex", ...style } }, ...children);
 
-/** Writes a picture of each outage into the folder in which its page is. */
+/** Writes an Open Graph image for each outage. */
 export async function writeSharedPictures(
   folder: string,
   strips: Readonly<Record<string, readonly number[]>>,
@@ -29,7 +29,7 @@ export async function writeSharedPictures(
   }
 }
 
-/** An outage as it is seen where its link is shared: who, when, its title, and the strip of the lab's own run. */
+/** Renders an outage's link preview, with an availability chart from its simulated run. */
 async function sharedPicture(
   { who, when, title }: Pick<Outage, "who" | "when" | "title">,
   served: readonly number[],
