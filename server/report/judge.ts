@@ -17,7 +17,7 @@ export type KnownOfRun = Omit<RunEvidence, "events" | "digest" | "isProvisional"
 };
 
 /** Reads a trace in chunks and builds its report. Runs in the report worker. */
-export function createJudge() {
+export function createReportBuilder() {
   const events: TraceEvent[] = [];
   return {
     read(lines: string): void {

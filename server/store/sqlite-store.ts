@@ -52,7 +52,7 @@ export async function createSqliteStore(
   {
     onOlder = () => {},
     ...limits
-  }: Pick<SqliteOptions, "pagesMost"> & { readonly onOlder?: (copy: string) => void } = {},
+  }: Pick<SqliteOptions, "maxPages"> & { readonly onOlder?: (copy: string) => void } = {},
 ): Promise<LabStore> {
   const thread = startSqliteThread({ dataDir, ...limits });
   try {
@@ -255,12 +255,12 @@ type Waiting = {
   readonly reject: (error: Error) => void;
 };
 
-/** `pagesMost` caps the database size, in pages. Tests use it to simulate a full disk. */
-type SqliteOptions = { readonly dataDir: string; readonly pagesMost?: number };
+/** `maxPages` caps the database size, in pages. Tests use it to simulate a full disk. */
+type SqliteOptions = { readonly dataDir: string; readonly maxPages?: number };
 
-function startSqliteThread({ dataDir, pagesMost = 0 }: SqliteOptions): SqliteThread {
+function startSqliteThread({ dataDir, maxPages = 0 }: SqliteOptions): SqliteThread {
   const worker = new Worker(new URL("./sqlite-worker.js", import.meta.url), {
-    workerData: { dataDir, pagesMost: pagesMost === 0 ? null : pagesMost },
+    workerData: { dataDir, maxPages: maxPages === 0 ? null : maxPages },
     execArgv: [],
   });
   const waiting = new Map<number, Waiting>();

@@ -6,13 +6,13 @@ import { loadDriver, withAttached } from "./sqlite.js";
 
 // SQLite runs in a worker because an fsync can take seconds and would block heartbeats. This is plain JavaScript
 // because a worker's entry file loads before the TypeScript loader.
-const { dataDir, pagesMost } = workerData;
+const { dataDir, maxPages } = workerData;
 
 function open(file, synchronous) {
   const Database = loadDriver();
   const database = new Database(file);
   database.exec(`PRAGMA busy_timeout = 5000; PRAGMA journal_mode = WAL; PRAGMA synchronous = ${synchronous}`);
-  if (pagesMost !== null) database.exec(`PRAGMA max_page_count = ${pagesMost}`);
+  if (maxPages !== null) database.exec(`PRAGMA max_page_count = ${maxPages}`);
   return { database, statements: new Map() };
 }
 

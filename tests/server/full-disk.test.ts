@@ -13,7 +13,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true }));
 
 test("a full disk acknowledges nothing unstored, and the lab resumes once there is space", async () => {
-  const server = await startServer({ store: await createSqliteStore(folder, { pagesMost: 60 }) });
+  const server = await startServer({ store: await createSqliteStore(folder, { maxPages: 60 }) });
   const lab = await createLab(server, { title: "Tuesday" });
   const seat = await join(server, lab.code);
   const note = (e: number) => ({

@@ -9,12 +9,12 @@ import { createSqliteStore } from "../../server/store/sqlite-store";
 // a garbage collection.
 const config = readConfig(process.env);
 if (!config.ok) throw new Error(config.error);
-const pagesMost = Number(process.env.PAGES_MOST ?? 0);
+const maxPages = Number(process.env.PAGES_MOST ?? 0);
 const server = await startLabServer({
   config: config.value,
-  ...(pagesMost === 0
+  ...(maxPages === 0
     ? await openStore(config.value)
-    : { store: await createSqliteStore(config.value.dataDir, { pagesMost }) }),
+    : { store: await createSqliteStore(config.value.dataDir, { maxPages }) }),
   dev: false,
   version: "test",
   onError: (error, place) =>

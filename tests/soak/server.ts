@@ -29,11 +29,11 @@ async function openServer(dataDir: string) {
   let server = await startProcess({ DATA_DIR: dataDir });
   return {
     now: () => server,
-    async restart(pagesMost = 0) {
+    async restart(maxPages = 0) {
       const { exitCode } = server.process;
       if (exitCode !== null) throw new Error(`the server ended by itself: ${server.complaints()}`);
       await server.kill();
-      const env = { PORT: String(server.port), PAGES_MOST: String(pagesMost) };
+      const env = { PORT: String(server.port), PAGES_MOST: String(maxPages) };
       server = await startProcess({ DATA_DIR: dataDir, ...env });
     },
   };

@@ -17,7 +17,7 @@ export type Round = {
   readonly others: readonly Class[];
   readonly server: () => ServerProcess;
   /** Kills and restarts the server, optionally capping the database's page count. */
-  readonly restart: (pagesMost?: number) => Promise<void>;
+  readonly restart: (maxPages?: number) => Promise<void>;
 };
 
 export const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));

@@ -11,17 +11,17 @@ import type { BotOrder, BotsStart } from "./bots";
  * Runs all of the server's bots in the bot thread. Loads the merge sandbox first, since a class may use a custom
  * merge function at any time.
  */
-export async function startCrowd(
-  ...start: Parameters<typeof createCrowd>
-): Promise<ReturnType<typeof createCrowd>> {
+export async function startBotPool(
+  ...start: Parameters<typeof createBotPool>
+): Promise<ReturnType<typeof createBotPool>> {
   await openMergeCalls();
-  return createCrowd(...start);
+  return createBotPool(...start);
 }
 
-function createCrowd(
+function createBotPool(
   { origin, clock }: BotsStart,
   onError: (error: unknown) => void,
-): { readonly obey: (order: BotOrder) => void } {
+): { readonly handle: (order: BotOrder) => void } {
   const time = createBotTime(clock);
   const bots = new Map<SeatId, { readonly lab: LabCode; readonly bot: Bot }>();
   const hubs = new Map<LabCode, BotHub>();
@@ -34,7 +34,7 @@ function createCrowd(
   }
 
   return {
-    obey(order) {
+    handle(order) {
       switch (order.do) {
         case "join": {
           const { claim } = order;
