@@ -3,12 +3,12 @@ export class AssertionError extends Error {
   override readonly name = "AssertionError";
 }
 
-/** States what must be true here; a false condition is a bug in this project, never bad input. */
+/** Checks an invariant. Use it for bugs, never for input validation. */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new AssertionError(message);
 }
 
-/** Unwraps a value that the surrounding code has made certain exists. */
+/** Asserts that a value is neither null nor undefined, and returns it. */
 export function must<T>(value: T | null | undefined, message: string): T {
   if (value === null || value === undefined) throw new AssertionError(message);
   return value;

@@ -1,11 +1,11 @@
 const alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-/** Twelve bits as two letters. */
+/** Lookup table from 12 bits to two base64 characters. */
 const pairs = Array.from(
   { length: 4096 },
   (_, bits) => alphabet.charAt(bits >> 6) + alphabet.charAt(bits & 63),
 );
 const notALetter = 64;
-/** The value of each ASCII letter. */
+/** Lookup table from ASCII code to 6-bit value. */
 const values = Uint8Array.from({ length: 128 }, (_, unit) => {
   const value = alphabet.indexOf(String.fromCharCode(unit));
   return value === -1 ? notALetter : value;

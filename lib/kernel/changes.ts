@@ -4,7 +4,7 @@
  */
 export type Changes = readonly [unknown?] | { readonly [name: string]: Changes };
 
-/** Null where they differ in nothing. */
+/** Computes the delta, or null if the values are equal. */
 export function changesBetween(before: unknown, after: unknown): Changes | null {
   if (Object.is(before, after)) return null;
   if (!isInside(before) || !isInside(after) || !haveSameNames(before, after))
@@ -27,12 +27,12 @@ export function withChanges(before: unknown, changes: unknown): unknown {
   return Object.fromEntries(Object.entries(before).map(([name, value]) => [name, change(value, name)]));
 }
 
-/** True for an object or a list: a value that has members. */
+/** True for an object or array. */
 export function isInside(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null;
 }
 
-/** Reads the names of the members, and none of their values. */
+/** Compares keys without reading any values. */
 export function haveSameNames(a: object, b: object): boolean {
   const names = Object.keys(a);
   return (
@@ -42,7 +42,7 @@ export function haveSameNames(a: object, b: object): boolean {
   );
 }
 
-/** Applies one delta after the other, and returns the value after each. */
+/** Returns a function that applies successive deltas and returns the current value. */
 export function createFollower(): (changes: unknown) => unknown {
   let value: unknown = null;
   return (changes) => {

@@ -1,8 +1,8 @@
-/** An emoji begins with one of these, or with something after them. */
+/** Code points from here on are treated as emoji when they follow a zero-width joiner. */
 const firstSymbol = 0x2190;
 const joiner = 0x200d;
 
-/** What belongs to the character before it: accents, looks, tones of skin, the letters of a region's flag. */
+/** Code points that extend the preceding grapheme: combining marks, variation selectors, skin tones and flag tags. */
 const additions: readonly (readonly [from: number, to: number])[] = [
   [0x0300, 0x036f],
   [0x1ab0, 0x1aff],
@@ -17,7 +17,7 @@ const additions: readonly (readonly [from: number, to: number])[] = [
 ];
 
 const isAddition = (code: number) => additions.some(([from, to]) => code >= from && code <= to);
-/** Two of these letters are a country's flag. */
+/** Two regional indicators form a flag. */
 const isFlagLetter = (code: number) => code >= 0x1f1e6 && code <= 0x1f1ff;
 
 /** The code point that ends before `at`. */
@@ -27,8 +27,8 @@ function codeBefore(text: string, at: number): number {
 }
 
 /**
- * True where no character, as people count them, lies on both sides of `at`. `Intl.Segmenter` knows more scripts,
- * but each browser's by the Unicode tables of its own year, and every copy of a text must be cut in the same places.
+ * True if `at` is a grapheme boundary. `Intl.Segmenter` covers more scripts, but its Unicode version varies by
+ * browser, and all replicas must split text at the same offsets.
  */
 export function isBetweenCharacters(text: string, at: number): boolean {
   if (at <= 0 || at >= text.length) return true;
@@ -44,7 +44,7 @@ export function isBetweenCharacters(text: string, at: number): boolean {
   return letters % 2 === 0;
 }
 
-/** The whole characters that a stretch of a text touches; where it has no length, the next place between two. */
+/** Expands a range to grapheme boundaries. An empty range moves to the next boundary. */
 export function wholeSpan(
   text: string,
   at: number,
@@ -58,7 +58,7 @@ export function wholeSpan(
   return { from, to };
 }
 
-/** The text with something else in place of a stretch of it; no character is split. */
+/** Replaces a range of text without splitting a grapheme. */
 export function spliced(text: string, at: number, length: number, insert: string): string {
   const { from, to } = wholeSpan(text, at, length);
   return text.slice(0, from) + insert + text.slice(to);

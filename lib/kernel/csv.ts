@@ -1,15 +1,15 @@
-/** One field of a table; what is unknown stays empty. */
+/** Null and undefined become empty fields. */
 export type Cell = string | number | null | undefined;
 
 /** Without it Excel reads a file in the local 8-bit encoding, not in UTF-8. */
 const byteOrderMark = "\ufeff";
 
-/** A table for a spreadsheet (RFC 4180). Texts that it would run as formulas are escaped, against CSV injection. */
+/** Formats rows as CSV (RFC 4180), escaping formulas to prevent CSV injection. */
 export function csvTable(rows: readonly (readonly Cell[])[]): string {
   return `${byteOrderMark}${rows.map((row) => `${row.map(field).join(",")}\r\n`).join("")}`;
 }
 
-/** What a spreadsheet may take for a formula, where a cell begins. */
+/** Leading characters that a spreadsheet may interpret as a formula. */
 const formula = /^[=+\-@\t\r＝＋－＠]/;
 /**
  * In many locales spreadsheets split cells at semicolons, whatever the quotes say, so a formula may begin there, too.

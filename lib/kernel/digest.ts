@@ -24,7 +24,7 @@ export function createDigest(): Digest {
 
 const start: Lanes = [0x243f6a88, 0x85a308d3, 0x13198a2e, 0x03707344];
 
-/** Written out lane by lane: this runs for every character of every trace. */
+/** Unrolled, because it runs for every character of every trace. */
 function mixIn([a, b, c, d]: Lanes, text: string): Lanes {
   let [la, lb, lc, ld] = [a, b, c, d];
   for (let i = 0; i < text.length; i += 1) {
@@ -46,20 +46,20 @@ function mix(lane: number, unit: number, multiplier: number): number {
   return (mixed ^ (mixed >>> 15)) | 0;
 }
 
-/** The digest of one text. */
+/** Hex digest of a string. */
 export function digestOf(text: string): string {
   return hexOf(lanesOf(text));
 }
 
-/** The digest of one text, as numbers. */
+/** Digest of a string as four 32-bit lanes. */
 export function lanesOf(text: string): Lanes {
   return lanesAfter(mixIn(start, text), text.length);
 }
 
-/** All bytes in two digits: a number above 2^31 takes many times as long to write as a small one. */
+/** Hex lookup table. `toString(16)` is many times slower for numbers above 2^31. */
 const bytes = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 
-/** Lanes as text, eight digits each. */
+/** Formats each lane as eight hex digits. */
 export function hexOf(lanes: readonly number[]): string {
   let hex = "";
   for (const lane of lanes)

@@ -16,8 +16,8 @@ export function canonicalJson(value: unknown): string {
 }
 
 /**
- * True where a parsed value nests deeper than `most`; it looks no deeper itself. `JSON.parse` needs no stack, but
- * whatever walks the value afterwards, here or in a library, would run out of it.
+ * True if a parsed value nests deeper than `maxDepth`, recursing no further than that. `JSON.parse` accepts any
+ * depth, but code that later walks the value could overflow the stack.
  */
 export function nestsDeeper(value: unknown, most: number): boolean {
   if (typeof value !== "object" || value === null) return false;
@@ -28,8 +28,8 @@ export function nestsDeeper(value: unknown, most: number): boolean {
 }
 
 /**
- * How many bytes the JSON of a value takes in UTF-8, without making it: `JSON.stringify` and an encoder
- * take twice as long, and every write is measured at every site. Undefined members are left out.
+ * UTF-8 size of a value's JSON, computed without serialising it. Stringifying and encoding takes twice as long, and
+ * every site measures every write. Undefined members are skipped.
  */
 export function jsonBytes(value: unknown): number {
   return bytesOf(value, jsonBytes);
@@ -37,7 +37,9 @@ export function jsonBytes(value: unknown): number {
 
 const measured = new WeakMap<object, number>();
 
-/** The same for what nobody changes once it is made. A write is measured once, in however many logs and messages it is. */
+/**
+ * Memoised `jsonBytes` for immutable values, so a write is measured once however many logs and messages contain it.
+ */
 export function immutableBytes(value: unknown): number {
   if (typeof value !== "object" || value === null) return jsonBytes(value);
   const known = measured.get(value);
@@ -47,7 +49,7 @@ export function immutableBytes(value: unknown): number {
   return bytes;
 }
 
-/** The same for a message, whose lists are of such things. */
+/** `jsonBytes` for a message whose array items are immutable. */
 export function messageBytes(message: unknown): number {
   return bytesOf(message, immutableBytes);
 }
@@ -58,10 +60,10 @@ function bytesOf(value: unknown, itemBytes: (item: unknown) => number): number {
   if (value === null || value === undefined) return 4;
   if (typeof value !== "object") return value === true ? 4 : 5;
   let bytes = 1;
-  // Each part brings a comma or, the last one, the closing bracket.
+  // Each item is followed by a comma or the closing bracket.
   if (Array.isArray(value)) for (const part of value) bytes += itemBytes(part) + 1;
   else {
-    // Two arrays, since a lookup by ever new names makes the browser deoptimise this function again and again.
+    // Parallel arrays, because lookups by ever-changing keys repeatedly deoptimise this function.
     const names = Object.keys(value);
     const members: readonly unknown[] = Object.values(value);
     for (let i = 0; i < names.length; i += 1) {
@@ -81,7 +83,7 @@ function numberBytes(value: number): number {
 
 /** Characters that take one byte each. */
 const plain = /^[ !#-[\]-~]*$/;
-/** From this length on the search is faster than the loop. */
+/** From this length the regular expression is faster than the loop. */
 const longText = 16;
 
 function stringBytes(text: string): number {
@@ -97,7 +99,10 @@ function stringBytes(text: string): number {
   return bytes;
 }
 
-/** `\b \t \n \f \r`; the other control characters are written as six. */
+/**
+ * `\b \t
+ * \f \r`. Other control characters need a six-byte escape.
+ */
 function hasShortEscape(unit: number): boolean {
   return unit >= 0x08 && unit <= 0x0d && unit !== 0x0b;
 }

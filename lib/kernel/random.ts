@@ -42,8 +42,8 @@ function avalanche(word: number): number {
 }
 
 /**
- * Chance by name: `unit(counter, draw)` in [0, 1) is a function of seed, name, counter and draw alone.
- * Nothing is used up, so a decision that is not taken, or taken later, changes no other.
+ * Counter-based randomness: `unit(counter, draw)` in [0, 1) depends only on seed, name, counter and draw. It is
+ * stateless, so skipping or delaying one draw affects no other.
  */
 export type Keyed = {
   readonly unit: (counter: number, draw: number) => number;
@@ -51,7 +51,7 @@ export type Keyed = {
   readonly below: (below: number, counter: number, draw: number) => number;
 };
 
-/** The decisions of one `name`, such as one direction of one link. */
+/** Creates the generator for `name`, such as one direction of a link. */
 export function keyed(seed: number, name: string): Keyed {
   const one = hash32(name, seed);
   const two = hash32(name, seed ^ 0x9e3779b9);
@@ -64,8 +64,8 @@ export function keyed(seed: number, name: string): Keyed {
 }
 
 /**
- * A stream of its own for every `(seed, name)`: dropping one decision does not shift the others,
- * which is what makes shrinking a failing run work.
+ * An independent stream for each `(seed, name)`. Removing a draw from one stream does not shift the others, which
+ * lets a failing run be shrunk.
  */
 export function randomStream(seed: number, name: string): Random {
   const next = sfc32(hash32(name, seed), hash32(name, seed ^ 0x9e3779b9), seed, 1);

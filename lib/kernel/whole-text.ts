@@ -1,9 +1,9 @@
-/** With the flag `u` a pair is one character, so this matches a half alone. */
+/** With the `u` flag a surrogate pair is one code point, so this matches only lone surrogates. */
 const half = /[\ud800-\udfff]/u;
 
 /**
- * True where no text in a value, names included, holds half of a character (a lone surrogate). JavaScript
- * and JSON can carry such a half and UTF-8 cannot: it would be another text at the next site.
+ * True if no string in the value, keys included, contains a lone surrogate. UTF-8 cannot encode one, so the string
+ * would change on its way to another site.
  */
 export function isWholeText(value: unknown): boolean {
   if (typeof value === "string") return !half.test(value);
@@ -14,7 +14,7 @@ export function isWholeText(value: unknown): boolean {
   return true;
 }
 
-/** The text with a replacement character for each half, as an encoder to UTF-8 makes it. */
+/** Replaces lone surrogates with U+FFFD, as a UTF-8 encoder does. */
 export function madeWhole(text: string): string {
   return text.replace(/\p{Surrogate}/gu, "\ufffd");
 }

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { decodeBase64, encodeBase64 } from "@/lib/kernel/base64";
 
-test("every byte string survives base64, and the text is the one every other program writes", () => {
+test("base64 round-trips any bytes and matches Buffer", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
       const text = encodeBase64(bytes);
@@ -12,6 +12,6 @@ test("every byte string survives base64, and the text is the one every other pro
   );
 });
 
-test("text that is not base64 is refused, not guessed at", () => {
+test("invalid base64 is rejected", () => {
   for (const text of ["abc", "ab=c", "ab!d", "a"]) expect(decodeBase64(text)).toBeNull();
 });

@@ -2,10 +2,10 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { changesBetween, createFollower, withChanges } from "../../../lib/kernel/changes";
 
-/** As it comes out of a message: there is no -0 in JSON. */
+/** Round-tripped through JSON, which turns -0 into 0. */
 const data = fc.jsonValue({ maxDepth: 4 }).map((value) => JSON.parse(JSON.stringify(value)));
 
-test("whoever hears only of the changes has the value all the same", () => {
+test("applying successive deltas reproduces each value", () => {
   fc.assert(
     fc.property(fc.array(data, { maxLength: 6 }), (values) => {
       const follow = createFollower();
@@ -20,7 +20,7 @@ test("whoever hears only of the changes has the value all the same", () => {
   );
 });
 
-test("what changed within is told alone, and a part that is gone stays gone", () => {
+test("a delta contains only changed members, or the whole value if keys were removed", () => {
   const before = { sites: [{ lsn: 1, city: "Pune" }], outage: { failed: 3 } as unknown, note: "x" };
   expect(changesBetween(before, { ...before, sites: [{ lsn: 2, city: "Pune" }], outage: null })).toEqual({
     sites: { 0: { lsn: [2] } },
@@ -29,7 +29,7 @@ test("what changed within is told alone, and a part that is gone stays gone", ()
   expect(changesBetween(before, { sites: [] })).toEqual([{ sites: [] }]);
 });
 
-test("changes that fit nowhere change nothing", () => {
+test("deltas that do not match the value are ignored", () => {
   const value = { a: 1, b: [2] };
   for (const wrong of ["x", null, { c: [1] }, { b: { 7: [1] } }, { a: { within: [1] } }])
     expect(withChanges(value, wrong)).toEqual(value);

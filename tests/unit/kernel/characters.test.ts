@@ -2,18 +2,18 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { isBetweenCharacters, spliced, wholeSpan } from "@/lib/kernel/characters";
 
-/** A tone of skin, a family, a couple, flags of a country and of a region, a keycap, a look, an accent of its own. */
+/** Covers skin tones, ZWJ sequences, country and region flags, a keycap and a variation selector. */
 const emoji = ["🚧", "👍🏽", "👨‍👩‍👧‍👦", "🏃🏾‍♀️‍➡️", "❤️‍🔥", "🇮🇳", "🇫🇷", "🏴󠁧󠁢󠁥󠁮󠁧󠁿", "1️⃣", "⚙️"] as const;
 const text = fc.string({
   unit: fc.constantFrom(...emoji, "a", "é", "e\u0301", "1", "\r\n", "\n", "東"),
   maxLength: 30,
 });
 
-/** The browser's own tables, which are of today. */
+/** The reference implementation. */
 const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" });
 const placesIn = (whole: string) => [...segmenter.segment(whole)].map(({ index }) => index);
 
-test("characters end where people see them end", () => {
+test("grapheme boundaries match Intl.Segmenter", () => {
   fc.assert(
     fc.property(text, (whole) => {
       const places = Array.from({ length: whole.length }, (_, at) => at);
@@ -22,7 +22,7 @@ test("characters end where people see them end", () => {
   );
 });
 
-test("whatever is put in or taken out, the characters beside it stay whole", () => {
+test("splicing never splits a grapheme", () => {
   fc.assert(
     fc.property(text, fc.nat(40), fc.nat(12), (whole, at, length) => {
       const { from, to } = wholeSpan(whole, at, length);

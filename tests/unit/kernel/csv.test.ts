@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { csvTable } from "@/lib/kernel/csv";
 
-/** What a spreadsheet makes of a line: half of the world's part cells at semicolons. */
+/** Splits a line as a spreadsheet would. Many locales split at semicolons. */
 const cellsAt = (separator: string, line: string) => line.slice(1).trimEnd().split(separator);
 
-test("numbers stay numbers, and what somebody typed stays text, wherever cells are parted", () => {
+test("formulas are escaped for every separator, and numbers are unchanged", () => {
   const typed = [
     "=1+1",
     "+49 30",

@@ -4,7 +4,7 @@ import { immutableBytes, jsonBytes, messageBytes } from "@/lib/kernel/json";
 
 const bytesOf = (value: unknown) => Buffer.byteLength(JSON.stringify(value));
 
-test("a value is as many bytes as its JSON, whatever is in it", () => {
+test("the computed size of any value equals that of its JSON", () => {
   const text = fc.string({
     unit: fc.oneof(fc.constantFrom("a", '"', "\\", "\n", "\u0001", "é", "€", "😀", "\ud800", "\udc00")),
   });
@@ -25,7 +25,7 @@ test("a value is as many bytes as its JSON, whatever is in it", () => {
   }));
   fc.assert(
     fc.property(value, (each) => {
-      // Twice, for what is remembered.
+      // Twice, to exercise the cache.
       for (const measure of [jsonBytes, messageBytes, immutableBytes, messageBytes, immutableBytes])
         expect(measure(each)).toBe(bytesOf(each));
     }),
@@ -33,7 +33,7 @@ test("a value is as many bytes as its JSON, whatever is in it", () => {
   );
 });
 
-test("no character is overlooked at the end of a long and plain text", () => {
+test("the fast path for long ASCII strings accounts for the last character", () => {
   for (let unit = 0; unit < 0x100; unit += 1) {
     const text = `${"plain ".repeat(9)}${String.fromCharCode(unit)}`;
     expect(jsonBytes(text)).toBe(bytesOf(text));
