@@ -11,14 +11,14 @@ export const zeroHlc: Hlc = { l: 0, c: 0 };
 /** Above this the counter is carried into `l`, so that a hostile reading cannot push it out of the integers. */
 const counterMax = 2 ** 31;
 
-/** The reading for an event of this site: strictly later than `clock`. `wall` is in ms. */
+/** Timestamp for a local event, strictly later than `clock`. `wall` is in ms. */
 export function sendHlc(clock: Hlc, wall: number): Hlc {
   if (wall > clock.l) return { l: wall, c: 0 };
   if (clock.c >= counterMax) return { l: clock.l + 1, c: 0 };
   return { l: clock.l, c: clock.c + 1 };
 }
 
-/** The reading after `remote` has been seen: not behind `clock`, `remote` or `wall`. */
+/** The clock after receiving `remote`: at least `clock`, `remote` and `wall`. */
 export function receiveHlc(clock: Hlc, remote: Hlc, wall: number): Hlc {
   const later = compareHlc(remote, clock) > 0 ? remote : clock;
   return wall > later.l ? { l: wall, c: 0 } : later;

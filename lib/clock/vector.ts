@@ -1,6 +1,6 @@
 import type { Vector } from "../protocol/vector";
 
-/** Everything either side covers; `a` itself where `b` adds nothing to it. */
+/** Pointwise maximum of two version vectors. Returns `a` itself if `b` adds nothing. */
 export function mergeVectors(a: Vector, b: Vector): Vector {
   let merged: Record<string, number> | null = null;
   for (const site of Object.keys(b)) {
@@ -12,13 +12,13 @@ export function mergeVectors(a: Vector, b: Vector): Vector {
   return merged ?? a;
 }
 
-/** True when whoever holds `a` has seen everything in `b`. */
+/** True if `a` dominates or equals `b`. */
 export function covers(a: Vector, b: Vector): boolean {
   for (const site of Object.keys(b)) if ((a[site] ?? 0) < (b[site] ?? 0)) return false;
   return true;
 }
 
-/** `vector` with one more event of `site`. */
+/** Returns `vector` with the entry for `site` incremented. */
 export function tickVector(vector: Vector, site: string): Vector {
   return { ...vector, [site]: (vector[site] ?? 0) + 1 };
 }

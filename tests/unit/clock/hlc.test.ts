@@ -4,10 +4,10 @@ import { compareHlc, receiveHlc, sendHlc, zeroHlc } from "../../../lib/clock/hlc
 import type { Hlc } from "../../../lib/protocol/vector";
 
 const hlc = fc.record({ l: fc.integer({ min: -1000, max: 1000 }), c: fc.integer({ min: 0, max: 5 }) });
-/** One thing that happens to a clock: an event of its own, or a message; the wall clock may go anywhere. */
+/** A local event or a received timestamp, at an arbitrary wall time. */
 const step = fc.record({ wall: fc.integer({ min: -1000, max: 1000 }), remote: fc.option(hlc) });
 
-test("[M4] a hybrid clock never goes back, passes everything it saw, and each own event is strictly later", () => {
+test("[M4] a hybrid clock is monotonic, covers received timestamps and strictly advances on local events", () => {
   fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
       let clock: Hlc = zeroHlc;
@@ -22,7 +22,7 @@ test("[M4] a hybrid clock never goes back, passes everything it saw, and each ow
   );
 });
 
-test("[M4] the physical part is never ahead of the highest clock it has heard of", () => {
+test("[M4] the physical part never exceeds the highest clock observed", () => {
   fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 40 }), (steps) => {
       let clock: Hlc = zeroHlc;
@@ -35,7 +35,7 @@ test("[M4] the physical part is never ahead of the highest clock it has heard of
   );
 });
 
-test("[M4] a hostile counter is carried into the physical part instead of leaving the integers", () => {
+test("[M4] an overflowing counter carries into the physical part", () => {
   const hostile = { l: 5, c: 2 ** 31 };
   expect(sendHlc(receiveHlc(zeroHlc, hostile, 0), 0)).toEqual({ l: 6, c: 0 });
 });

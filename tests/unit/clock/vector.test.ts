@@ -5,7 +5,7 @@ import { siteFrameSchema } from "@/lib/protocol/site/message";
 
 const vector = fc.dictionary(fc.constantFrom("mumbai", "pune", "delhi"), fc.nat(4));
 
-test("a merged vector covers both, and nothing smaller does", () => {
+test("merging vectors gives their least upper bound", () => {
   fc.assert(
     fc.property(vector, vector, vector, (a, b, other) => {
       const merged = mergeVectors(a, b);
@@ -16,7 +16,7 @@ test("a merged vector covers both, and nothing smaller does", () => {
   );
 });
 
-test("a tick is covered by no vector that covered only what came before it", () => {
+test("a ticked vector strictly dominates the original", () => {
   fc.assert(
     fc.property(vector, fc.constantFrom("mumbai", "pune"), (before, site) => {
       const after = tickVector(before, site);
@@ -29,7 +29,7 @@ test("a tick is covered by no vector that covered only what came before it", () 
 const isStamp = (stamp: string) =>
   siteFrameSchema.shape.t.safeParse(JSON.parse(`{"hlc":{"l":0,"c":0},${stamp}}`)).success;
 
-test("a vector from outside is whole counts by short names, and a row as many as a pod has sites", () => {
+test("the stamp schema limits counts, site names and row length", () => {
   expect(isStamp('"vc":{"mumbai#3":0,"pune":9007199254740991},"row":[0,999999999999999]')).toBe(true);
   expect(isStamp('"row":[]')).toBe(false);
   for (const count of ["-1", "0.5", '"1"', "null", "{}", "9007199254740992"]) {
