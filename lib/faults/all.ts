@@ -4,7 +4,7 @@ import { cut, heal, link, mend, plug, pull } from "./link";
 import { isolate, partition, reconnect } from "./partition";
 import { apply, clock, disk } from "./site";
 
-/** Every verb that breaks or mends something. Whatever is wrong with a site is repaired in this order. */
+/** Registry of the verbs that inject or repair a fault. A site's faults are repaired in this order. */
 const faults: { readonly [Name in FaultName]: Fault<Name> } = {
   partition,
   isolate,
@@ -25,24 +25,23 @@ const faults: { readonly [Name in FaultName]: Fault<Name> } = {
 };
 export const faultNames = Object.keys(faults) as readonly FaultName[];
 
-/** The record of a verb. */
 export function faultOf<Name extends FaultName>(name: Name): Fault<Name> {
   return faults[name];
 }
 
-/** True for what breaks or mends something; false for what clients and operators do. */
+/** True for fault and repair verbs, false for client and operator verbs. */
 export function isFault<Done extends { readonly do: string }>(
   verb: Done,
 ): verb is Extract<Done, { readonly do: FaultName }> {
   return Object.hasOwn(faults, verb.do);
 }
 
-/** What a verb that a trace tells of does; null where it is no fault. */
+/** The effect of a verb recorded in a trace, or null if it is not a fault verb. */
 export function effectOf(verb: string): Fault<FaultName>["does"] | null {
   return isFault({ do: verb }) ? faultOf(verb as FaultName).does : null;
 }
 
-/** True for a verb after which writes may fail that succeeded before. */
+/** True if the verb can cause writes to fail. */
 export function isDisruptive(verb: string): boolean {
   return effectOf(verb) === "interrupts";
 }

@@ -5,7 +5,7 @@ import type { PodPicture } from "../protocol/lab/picture";
 import { primaryTerm } from "../protocol/primary-term";
 import { type Fault, type NameOf, withSite } from "./fault";
 
-/** A site's process is killed; its disk is kept, or lost with it. */
+/** Kills a site's process, optionally losing its disk. */
 export const crash: Fault<"crash"> = {
   means:
     "Stops the site abruptly. With `graceful`, a primary first releases its lease, as it does when its tab is closed.",
@@ -23,7 +23,7 @@ export const restart: Fault<"restart"> = {
   follows: ({ site }, _, nameOf) => afterReturn(site, nameOf),
 };
 
-/** A site handles nothing, as a process that swaps or collects garbage; with `forMs` it goes on by itself. */
+/** Stalls a site, like swapping or a long GC pause. With `forMs` it resumes automatically. */
 export const pause: Fault<"pause"> = {
   means: "Pauses the site's process. Incoming messages queue up and its clock keeps running.",
   does: "interrupts",
@@ -66,7 +66,7 @@ function afterLoss(pod: PodPicture, site: SiteId, how: string, nameOf: NameOf): 
   return `${city} ${how}. It was the ${role}, so nobody can write until the failure is detected (about ${seconds} s) and another city takes over.`;
 }
 
-/** Whether a leader that is still there can go on without this city. */
+/** Explains whether the surviving primary can still accept writes. */
 function goesOnWords({ view, sites, faults }: PodPicture): string {
   const { mode, ack } = view.cluster;
   if (mode === "consensus") {

@@ -11,41 +11,43 @@ import type { NodeId, SiteId } from "../protocol/ids";
 import type { PodPicture } from "../protocol/lab/picture";
 import type { Verb, VerbOf } from "../protocol/verb";
 
-/** The verbs that break or mend something. A new one in `protocol/verb.ts` is one of them until it is named here. */
+/** Verbs that inject or repair a fault. A new `Verb` counts as one unless it is excluded here. */
 export type FaultName = Exclude<
   Verb["do"],
   "op" | "resolve" | "promote" | "failback" | "rejoin" | "configure"
 >;
-/** These are done to a site's process; all others are injected into its links, clocks and disk. */
+/** Verbs that the host performs on a site's process. All others change the pod's `FaultState`. */
 export type ProcessFaultName = "crash" | "restart";
 
-/** Everything there is to know of one verb that breaks or mends something. */
+/** Definition of a fault verb: its behaviour and its user-facing text. */
 export type Fault<Name extends FaultName> = {
   /** One or two sentences for the docs, in Markdown. */
   readonly means: string;
-  /** Whether writes may fail after it that succeeded before, it only takes longer, or something is put right. */
+  /** Whether it can make writes fail, only adds latency, or repairs a fault. */
   readonly does: "interrupts" | "slows" | "repairs";
-  /** What is injected into a pod after it. */
+  /** Returns the pod's fault state after the verb. */
   readonly inject: [Name] extends [ProcessFaultName]
     ? null
     : (faults: FaultState, verb: VerbOf<Name>, network: Network) => FaultState;
-  /** What puts it right at a site; null where that is well. Links are healed all at once. */
+  /**
+   * The verb that undoes this fault at a site, or null if the site is unaffected. `heal` repairs all links at once.
+   */
   readonly repair?: (site: SiteId, condition: SiteCondition) => Repair | null;
-  /** What a teacher is about to do: "Freeze the leader". */
+  /** Imperative label for a planned action, such as "Pause the primary". */
   readonly ahead: (verb: Planned<VerbOf<Name>>, who: (place: string | undefined) => string) => string;
-  /** What was done, for a mark on the bar of time; null for what nobody looks for there. */
+  /** Label for the timeline marker, or null for no marker. */
   readonly done: (verb: VerbOf<Name>, nameOf: NameOf) => string | null;
-  /** One sentence or two: what follows from it in a pod as it is now; null where it speaks for itself. */
+  /** Explains the consequences for the pod in a sentence or two. Null if there is nothing to add. */
   readonly follows: (verb: VerbOf<Name>, pod: PodPicture, nameOf: NameOf) => string | null;
 };
 
-/** The nodes of a pod, and what `heal` goes back to: the condition of a link that nobody touched. */
+/** A pod's sites and the baseline link conditions that `heal` restores. */
 export type Network = { readonly sites: readonly SiteId[]; readonly baseline: Baseline };
 export type Baseline = (from: NodeId, to: NodeId) => LinkCondition;
 export type Repair = VerbOf<"heal" | "resume" | "clock" | "disk" | "apply" | "restart">;
 export type NameOf = (node: string) => string;
 
-/** A verb of a lesson, in which places such as `$leader` stand for cities. */
+/** A verb in a lesson, where placeholders such as `$leader` stand for cities. */
 type Planned<V> = V extends unknown
   ? {
       readonly [Field in keyof V]: Field extends "site" | "from" | "to"
@@ -74,7 +76,7 @@ export function directions({
   return oneWay ? [there] : [there, [to, from]];
 }
 
-/** Changes what is wrong with links; those that are healthy then are not listed. */
+/** Applies `change` to the given directions. Links that end up healthy are removed from the list. */
 export function withLinks(faults: FaultState, changed: readonly Direction[], change: LinkChange): FaultState {
   const links = faults.links.slice();
   const defined = Object.fromEntries(Object.entries(change).filter(([, value]) => value !== undefined));
@@ -89,7 +91,7 @@ export function withLinks(faults: FaultState, changed: readonly Direction[], cha
   return { ...faults, links };
 }
 
-/** Changes what is wrong with a site. */
+/** Applies `change` to a site's condition. A healthy site is removed from the list. */
 export function withSite(faults: FaultState, site: SiteId, change: Partial<SiteCondition>): FaultState {
   const condition = { ...siteCondition(faults, site), ...change };
   const others = faults.sites.filter((entry) => entry.site !== site);

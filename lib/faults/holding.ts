@@ -3,10 +3,10 @@ import type { SiteId } from "../protocol/ids";
 import { type Verb, verbSchema } from "../protocol/verb";
 import { isFaultVerb, reduceFaults } from "./reducer";
 
-/** What was done to a pod, as a trace tells it; `reset` puts everything right. */
+/** A verb as recorded in a trace. `reset` clears all faults. */
 export type Told = { readonly verb: string; readonly fields: unknown };
 
-/** The faults in force after something was done. */
+/** The active faults after a recorded verb. */
 export function faultsAfter(before: FaultState, told: Told, sites: readonly SiteId[]): FaultState {
   if (told.verb === "reset") return noFaults;
   const verb = verbOf(told);
@@ -18,18 +18,18 @@ function verbOf({ verb, fields }: Told): Verb | null {
   return read.success ? read.data : null;
 }
 
-/** What one deed broke, from then until the last of it was mended; null while it is not. */
+/** The interval from an action until everything it broke was repaired. `toMs` is null while the fault is active. */
 export type Lasting<Deed> = {
   readonly deed: Deed;
-  /** True where nodes could not reach each other. */
+  /** True if the action severed any link. */
   readonly isCut: boolean;
   readonly fromMs: number;
   readonly toMs: number | null;
 };
 
 /**
- * Which faults held when: cut and poor links, frozen and crashed sites, in the order in which they were made, however
- * they were mended. What is broken twice belongs to the first of the two faults.
+ * Computes when each fault (severed or degraded link, paused or crashed site) was active, in order of injection,
+ * whichever verb repaired it. Something broken twice is attributed to the first action.
  */
 export function lastingFaults<Deed extends Told & { readonly atMs: number }>(
   deeds: readonly Deed[],
@@ -55,7 +55,7 @@ export function lastingFaults<Deed extends Told & { readonly atMs: number }>(
 
 type Step<Deed> = { readonly atMs: number; readonly told: Told; readonly deed: Deed | null };
 
-/** Adds the `resume` with which a timed pause ends by itself. */
+/** Adds the implicit `resume` at the end of each timed pause. */
 function stepsOf<Deed extends Told & { readonly atMs: number }>(deeds: readonly Deed[]): Step<Deed>[] {
   const steps = deeds.flatMap((deed): Step<Deed>[] => {
     const step = { atMs: deed.atMs, told: deed, deed };
@@ -74,12 +74,12 @@ function after({ faults, down }: State, told: Told, sites: readonly SiteId[]): S
   if (verb?.do !== "crash" && verb?.do !== "restart")
     return { faults: faultsAfter(faults, told, sites), down };
   const others = down.filter((site) => site !== verb.site);
-  // A process that is started again is not frozen any more.
+  // A crash or restart ends a pause.
   const thawed = reduceFaults(faults, { do: "resume", site: verb.site }, sites);
   return { faults: thawed, down: verb.do === "crash" ? [...others, verb.site] : others };
 }
 
-/** Everything that is broken, by a name of its own. */
+/** A unique label for each faulty link and site. */
 function brokenIn({ faults: { links, sites }, down }: State): Set<string> {
   const isCut = ({ cut, pulled }: LinkCondition) => cut || pulled;
   return new Set([

@@ -4,7 +4,7 @@ import { type NodeId, outsiders } from "../protocol/ids";
 import { type Direction, directions, type Fault, type Network, withLinks } from "./fault";
 import { afterCut, afterMend } from "./sides";
 
-/** A link is slower, narrower, or loses, repeats and reorders what it carries. */
+/** Adds latency, a bandwidth limit, loss, duplication or reordering to a link. */
 export const link: Fault<"link"> = {
   means:
     "Degrades a link, for example with latency or packet loss. Omitted fields keep their current values.",
@@ -16,7 +16,7 @@ export const link: Fault<"link"> = {
   ahead: ({ delayMs }) => (delayMs === undefined ? "Degrade the network" : "Add network latency"),
   done: ({ from, to, lossPct, delayMs }, nameOf) =>
     `${nameOf(from)}–${nameOf(to)} ${lossPct ? "lossy" : delayMs ? "slow" : "healthy"}`,
-  /** Slow or with gaps; null where it is neither any more. */
+  /** Null if the link has neither latency nor loss. */
   follows({ from, to }, { view, faults }, nameOf) {
     const { delayMs, lossPct } = linkCondition(faults, from, to);
     if (delayMs === 0 && lossPct === 0) return null;
@@ -30,7 +30,7 @@ export const link: Fault<"link"> = {
   },
 };
 
-/** Takes every link back to what it was before anybody touched it; what is wrong with a site stays. */
+/** Resets every link to its baseline. Site faults remain. */
 export const heal: Fault<"heal"> = {
   means: "Restores every link. Clock faults, disk faults, pauses and crashes are not affected.",
   does: "repairs",
@@ -50,7 +50,7 @@ function untouched({ sites, baseline }: Network): FaultState["links"] {
   );
 }
 
-/** Nothing gets through a link any more, perhaps in one direction only. */
+/** Drops all traffic on a link, optionally in one direction only. */
 export const cut: Fault<"cut"> = {
   means: "Silently drops all messages on one link.",
   does: "interrupts",
@@ -69,7 +69,7 @@ export const mend: Fault<"mend"> = {
   follows: (_, pod) => afterMend(pod),
 };
 
-/** The connection itself is torn down, as by pulling a cable: `mend` does not bring it back. */
+/** Tears down the connection, like pulling a cable. `plug` undoes it; `mend` does not. */
 export const pull: Fault<"pull"> = {
   means: "Closes the connection itself and refuses new ones.",
   ...{ does: "interrupts", ahead: () => "Cut a link", follows: (_, pod) => afterCut(pod) },
@@ -85,8 +85,8 @@ export const plug: Fault<"plug"> = {
 };
 
 /**
- * Cutting or mending a link between the edge and a site by name includes the site's own clients,
- * whom `isolate` spares.
+ * Sets `cut` on the given directions. Naming an edge-to-site link also affects the site's local clients, which
+ * `isolate` exempts.
  */
 export function withCut(faults: FaultState, changed: readonly Direction[], isCut: boolean): FaultState {
   const touched = new Set(changed.filter((nodes) => nodes.includes("edge")).flat());

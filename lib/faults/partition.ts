@@ -4,12 +4,12 @@ import { type Direction, type Fault, withLinks } from "./fault";
 import { withCut } from "./link";
 import { afterMend, afterPartition } from "./sides";
 
-/** The places by which a lesson names a whole side of a partition. */
+/** Lesson placeholders for a whole side of a partition. */
 const sides: readonly (string | undefined)[] = ["$few", "$many"];
 
 /**
- * Silences every link between groups and mends none: unnamed sites form one further group, `coordinator` and `edge`
- * keep all their links unless they are named.
+ * Cuts every link between groups and restores none. Unlisted sites form one more group. `coordinator` and `edge` keep
+ * their links unless listed.
  */
 export const partition: Fault<"partition"> = {
   means:
@@ -27,7 +27,7 @@ export const partition: Fault<"partition"> = {
   follows: (_, pod) => afterPartition(pod),
 };
 
-/** Cuts a site off from everything but the people of its city, unless they had been cut off from it before. */
+/** Cuts all of a site's links. Its local clients still reach it, unless their link was already cut. */
 export const isolate: Fault<"isolate"> = {
   means: "Isolates the site from everything except its local clients.",
   does: "interrupts",

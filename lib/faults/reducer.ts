@@ -5,7 +5,7 @@ import type { VerbOf } from "../protocol/verb";
 import { faultNames, faultOf, isFault } from "./all";
 import type { Baseline, FaultName, ProcessFaultName, Repair } from "./fault";
 
-/** The verbs that change what is injected into a pod; the others act on processes or on the coordinator. */
+/** Verbs that change a pod's `FaultState`. The others act on processes or on the coordinator. */
 export type FaultVerb = VerbOf<Exclude<FaultName, ProcessFaultName>>;
 
 /** True for the verbs that `reduceFaults` understands. */
@@ -27,21 +27,21 @@ export function reduceFaults(
   return { ...after, version: faults.version + 1 };
 }
 
-/** The nodes that a verb names; all of them must exist in the pod for the verb to make sense. */
+/** The nodes a verb refers to. The verb is valid only if all of them exist in the pod. */
 export function nodesNamed(verb: CommandVerb): readonly NodeId[] {
   if ("from" in verb) return [verb.from, verb.to];
   if (verb.do === "partition") return verb.groups.flat();
   return "site" in verb && verb.site !== "route" ? [verb.site] : [];
 }
 
-/** "Heal everything": the verbs after which nothing is wrong any more; none where nothing is. */
+/** The verbs that clear every active fault ("Heal everything"). */
 export function repairsOf({
   faults,
   isWhole,
   down,
 }: {
   readonly faults: Pick<FaultState, "sites">;
-  /** True where no link needs to be healed. */
+  /** True if no link needs healing. */
   readonly isWhole: boolean;
   readonly down: readonly SiteId[];
 }): readonly Repair[] {

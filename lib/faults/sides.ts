@@ -5,13 +5,12 @@ import type { SidePicture } from "../protocol/lab/lesson";
 import type { PodPicture } from "../protocol/lab/picture";
 import { listOf } from "../protocol/words";
 
-/** A city and where it lies. */
 type City = { readonly id: SiteId; readonly city: string; readonly lat: number; readonly lon: number };
 
-/** One part of a cut network: its sites can still speak to each other, by whatever way. */
+/** One side of a network partition. Its sites can reach each other, directly or indirectly. */
 export type Side = { readonly name: string; readonly sites: readonly SiteId[] };
 
-/** Where a side can lie, and how far a place lies there: on a map only the order counts. */
+/** Compass names for sides. `towards` ranks cities along the direction; only the order matters. */
 const directions = [
   { name: "North", towards: ({ lat }: City) => lat },
   { name: "South", towards: ({ lat }: City) => -lat },
@@ -22,8 +21,8 @@ type Direction = (typeof directions)[number];
 const [north, south, west, east] = directions;
 
 /**
- * The sides of a network, named by where they lie, as a map is read: North and West come first. Empty while it is
- * whole. A city alone has its own name: the others lie all around it.
+ * The sides of a partition, named by compass direction with North and West first. A single city is named after
+ * itself. Empty if there is no partition.
  */
 export function sidesOf(faults: FaultState, cities: readonly City[]): readonly Side[] {
   const cityOf = new Map(cities.map((city) => [city.id, city]));
@@ -36,14 +35,14 @@ export function sidesOf(faults: FaultState, cities: readonly City[]): readonly S
     .sort((a, b) => isLater(a) - isLater(b));
 }
 
-/** What the sides of a network are called; also of one that somebody is only about to cut. */
+/** Names the sides of an actual or planned partition. */
 export function sideNames(parts: readonly (readonly City[])[]): readonly string[] {
   const groups = parts.filter((part) => part.length > 1);
   const names = groups.length === 1 ? ["The rest"] : namesOf(groups);
   return parts.map((part) => (part.length > 1 ? names[groups.indexOf(part)] : part[0]?.city) ?? "");
 }
 
-/** The groups of sites that can still speak to each other, by whatever way, the largest first. */
+/** Connected components of the sites over links that work in both directions, largest first. */
 export function partsOf(faults: FaultState, sites: readonly SiteId[]): readonly (readonly SiteId[])[] {
   if (faults.links.length === 0 && sites.length > 0) return [sites];
   const canSpeak = (a: SiteId, b: SiteId) => !isSevered(faults, a, b) && !isSevered(faults, b, a);
@@ -55,7 +54,7 @@ export function partsOf(faults: FaultState, sites: readonly SiteId[]): readonly 
   return parts.sort((a, b) => b.length - a.length);
 }
 
-/** Of all ways to name the sides the one that is truest; two sides lie opposite each other. */
+/** Picks the assignment of compass names that best fits the geography. Two sides always get opposite names. */
 function namesOf(groups: readonly (readonly City[])[]): readonly string[] {
   const opposites: readonly (readonly Direction[])[] = [
     [north, south],
@@ -70,7 +69,7 @@ function namesOf(groups: readonly (readonly City[])[]): readonly string[] {
   return groups.map((group, i) => best[i]?.name ?? `Around ${group[0]?.city}`);
 }
 
-/** How many pairs of a city of this side and one of another lie as the name says, of all pairs. */
+/** The fraction of (own city, other city) pairs in which side `i` lies further in the given direction. */
 function shareBehind(groups: readonly (readonly City[])[], i: number, { towards }: Direction): number {
   const own = groups[i] ?? [];
   const others = groups.filter((_, at) => at !== i).flat();
@@ -88,17 +87,18 @@ function orders<Item>(items: readonly Item[], length: number): readonly (readonl
   );
 }
 
-/** What follows from parting cities from each other. */
 export function afterPartition(pod: PodPicture): string {
   return sidesWords(pod) ?? "No effect: all cities can still reach each other.";
 }
 
-/** What follows from one link that carries nothing. */
+/** Describes the effect of cutting one link. */
 export function afterCut(pod: PodPicture): string {
   return sidesWords(pod) ?? pod.hints[0] ?? "No effect: this link carries no traffic.";
 }
 
-/** What follows from mending links. Some may still be cut while no city is alone: the first hint says who misses them. */
+/**
+ * Describes the effect of restoring links. If some remain cut without causing a partition, uses the pod's first hint.
+ */
 export function afterMend(pod: PodPicture): string {
   const isWhole = !pod.faults.links.some(({ condition }) => condition.cut || condition.pulled);
   return (

@@ -3,7 +3,7 @@ import { type Fault, withSite } from "./fault";
 
 const limitMs = 86_400_000;
 
-/** A site's clock is wrong: `skewMs` sets its distance from true time, `jumpMs` adds to it, `driftPpm` changes its rate. */
+/** Clock fault: `skewMs` sets the offset from true time, `jumpMs` adds to it, `driftPpm` changes the rate. */
 export const clock: Fault<"clock"> = {
   means:
     "Makes a clock inaccurate: `skewMs` sets its offset, `jumpMs` steps it once, and `driftPpm` changes its rate in parts per million.",
@@ -45,7 +45,7 @@ export const disk: Fault<"disk"> = {
       : `Only writes that wait for ${nameOf(site)} are slower.`,
 };
 
-/** A slow replica: it applies only so many entries of others a second. */
+/** A slow replica: limits the replicated entries applied per second. */
 export const apply: Fault<"apply"> = {
   means: "Limits how many replicated writes the site applies per second. `null` removes the limit.",
   does: "slows",

@@ -10,7 +10,7 @@ const mend = (atMs: number, from: string, to: string) => did(atMs, "mend", { fro
 const timesOf = (...deeds: ReturnType<typeof did>[]) =>
   lastingFaults(deeds, sites).map(({ deed, fromMs, toMs }) => [deed.verb, fromMs, toMs]);
 
-test("a split lasts until its last link is mended, by whatever verb, and the next fault is one of its own", () => {
+test("a partition lasts until any verb restores its last link, and a later fault gets its own interval", () => {
   const split = did(1, "partition", { groups: [["mumbai"]] });
   const next = did(9, "crash", { site: "pune" });
   expect(timesOf(split, mend(3, "mumbai", "pune"), mend(5, "delhi", "mumbai"), next)).toEqual([
@@ -21,21 +21,21 @@ test("a split lasts until its last link is mended, by whatever verb, and the nex
   expect(timesOf(split, did(4, "reset"))).toEqual([["partition", 1, 4]]);
 });
 
-test("a city that is cut off is back once it reaches the others, and one that only the edge lacks once that does", () => {
+test("isolation ends when the other sites are reachable, and an edge cut when the edge is", () => {
   const back = [mend(2, "mumbai", "pune"), mend(3, "mumbai", "delhi")];
   expect(timesOf(did(1, "isolate", { site: "mumbai" }), ...back)).toEqual([["isolate", 1, 3]]);
   const edge = { from: "edge", to: "mumbai" };
   expect(timesOf(did(1, "cut", edge), ...back, did(5, "mend", edge))).toEqual([["cut", 1, 5]]);
 });
 
-test("what is broken twice counts for whoever broke it first", () => {
+test("a link cut twice is attributed to the first cut", () => {
   const link = { from: "mumbai", to: "pune" };
   expect(timesOf(did(1, "cut", link), did(2, "cut", link), mend(3, "pune", "mumbai"))).toEqual([
     ["cut", 1, 3],
   ]);
 });
 
-test("whoever is frozen for a time goes on by itself, and who crashes is frozen no more", () => {
+test("a pause ends at its timeout or on a crash", () => {
   const site = "pune";
   expect(
     timesOf(did(1, "pause", { site, forMs: 5 }), did(8, "pause", { site }), did(9, "crash", { site })),
@@ -46,7 +46,7 @@ test("whoever is frozen for a time goes on by itself, and who crashes is frozen 
   ]);
 });
 
-test("a poor link is a fault until it is well, and no cut", () => {
+test("a degraded link is a fault until restored, but not a cut", () => {
   const link = { from: "mumbai", to: "pune" };
   const [slow] = lastingFaults(
     [did(1, "link", { ...link, delayMs: 500 }), did(4, "link", { ...link, delayMs: 0 })],
@@ -55,7 +55,7 @@ test("a poor link is a fault until it is well, and no cut", () => {
   expect(slow).toMatchObject({ fromMs: 1, toMs: 4, isCut: false });
 });
 
-test("a run's faults are told with their ends, also where they were mended link by link", () => {
+test("a run's fault spans end even when links are restored one at a time", () => {
   const script: Pick<Script, "timeline" | "sites" | "durationMs"> = {
     ...{ sites, durationMs: 20_000 },
     timeline: [

@@ -29,14 +29,14 @@ function after(...verbs: unknown[]): FaultState {
   }, noFaults);
 }
 
-test("a partition silences every link between its groups and none inside them", () => {
+test("a partition cuts every link between groups and none within them", () => {
   const faults = after({ do: "partition", groups: [["mumbai"], ["pune", "delhi"]] });
   expect(isSevered(faults, mumbai, pune)).toBe(true);
   expect(isSevered(faults, pune, mumbai)).toBe(true);
   expect(isSevered(faults, pune, delhi)).toBe(false);
 });
 
-test("sites that a partition does not name form one further group; coordinator and edge keep their links", () => {
+test("unlisted sites form one more group, and the coordinator and edge keep their links", () => {
   const faults = after({ do: "partition", groups: [["mumbai", "pune"]] });
   expect(isSevered(faults, delhi, osaka)).toBe(false);
   expect(isSevered(faults, mumbai, osaka)).toBe(true);
@@ -45,14 +45,14 @@ test("sites that a partition does not name form one further group; coordinator a
       expect(isSevered(faults, site, outsider) || isSevered(faults, outsider, site)).toBe(false);
 });
 
-test("a coordinator that is named belongs to its group", () => {
+test("a listed coordinator is partitioned with its group", () => {
   const faults = after({ do: "partition", groups: [["mumbai", "coordinator"], ["pune"]] });
   expect(isSevered(faults, mumbai, "coordinator")).toBe(false);
   expect(isSevered(faults, "coordinator", pune)).toBe(true);
   expect(isSevered(faults, osaka, "coordinator")).toBe(true);
 });
 
-test("a cut is one-way when asked, pull is both ways, and mend does not plug", () => {
+test("cut can be one-way, pull is two-way, and mend does not undo pull", () => {
   const faults = after(
     { do: "cut", from: "mumbai", to: "pune", oneWay: true },
     { do: "pull", from: "delhi", to: "osaka" },
@@ -78,7 +78,7 @@ test("heal restores every link, and leaves clocks and pauses alone", () => {
   expect(faults.version).toBe(6);
 });
 
-test("a link's conditions change one by one, and a link back in order leaves the list", () => {
+test("link conditions change independently, and a healthy link is unlisted", () => {
   const slow = after({ do: "link", from: "mumbai", to: "pune", delayMs: 80 });
   const both = reduceFaults(
     slow,
@@ -90,7 +90,7 @@ test("a link's conditions change one by one, and a link back in order leaves the
   expect(mended.links).toEqual([]);
 });
 
-test("heal goes back to the scenario's own network, not to a perfect one", () => {
+test("heal restores the scenario's baseline network", () => {
   const base = (from: NodeId, to: NodeId) =>
     [from, to].some((node) => node === "edge" || node === "coordinator")
       ? healthyLink
@@ -100,7 +100,7 @@ test("heal goes back to the scenario's own network, not to a perfect one", () =>
   expect(linkCondition(healed, mumbai, "edge")).toEqual(healthyLink);
 });
 
-test("whatever verbs come, the state stays within its schema and heal always reconnects everybody", () => {
+test("any sequence of verbs keeps the state valid, and heal restores all links", () => {
   const node = fc.constantFrom("mumbai", "pune", "delhi", "osaka", "coordinator", "edge");
   const site = fc.constantFrom("mumbai", "pune", "delhi", "osaka");
   const verb = fc.oneof(
@@ -123,7 +123,7 @@ test("whatever verbs come, the state stays within its schema and heal always rec
   );
 });
 
-test("a slow disk and a slow replica are conditions of their site, and go as they came", () => {
+test("slow disk and slow replica faults survive heal and are cleared by their own verbs", () => {
   const slow = after(
     { do: "disk", site: "pune", delayMs: 300 },
     { do: "apply", site: "pune", opsPerSec: 5 },

@@ -21,11 +21,11 @@ function cutInto(...groups: readonly string[][]): Record<string, readonly string
   return Object.fromEntries(sidesOf(faults, all).map((side) => [side.name, side.sites]));
 }
 
-test("a whole network has no sides", () => {
+test("an unpartitioned network has no sides", () => {
   expect(sidesOf(noFaults, places("mumbai", "lima"))).toEqual([]);
 });
 
-test("sides are named by where they lie, whoever leads or has more cities", () => {
+test("sides are named by geography, regardless of size or primary", () => {
   expect(cutInto(["helsinki", "london", "montreal"], ["lima", "lagos"])).toEqual({
     North: ["helsinki", "london", "montreal"],
     South: ["lima", "lagos"],
@@ -41,7 +41,7 @@ test("sides are named by where they lie, whoever leads or has more cities", () =
   });
 });
 
-test("a city alone keeps its own name, and the others lie all around it", () => {
+test("an isolated city's side takes its name, and the other side is The rest", () => {
   expect(cutInto(["mumbai"], ["tokyo", "lima", "london"])).toEqual({
     "The rest": ["tokyo", "lima", "london"],
     Mumbai: ["mumbai"],
