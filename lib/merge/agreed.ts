@@ -8,16 +8,16 @@ import type { Leaf } from "./rules/revision-tree";
 import { hasSeen } from "./write";
 
 /**
- * A key that has had no concurrent writes: the author of each had read the one before. Every merge rule would hold
- * the same value, so one state stands for all of them. The first write that is concurrent with another, or that some
- * rule could treat otherwise, gives each rule a state of its own (`rules/rule.ts`), for good.
+ * Shared state of a key that has had no concurrent writes. Every merge rule would hold the same value, so it is
+ * stored once. The first write that is concurrent, or that some rule could treat differently, permanently splits the
+ * key into per-rule state.
  */
 export type Agreed = Omit<AgreedKey, "key"> & {
-  /** The operation of the write; null when it came in a copy, without it. */
+  /** Null if the write arrived in a snapshot, which omits operations. */
   readonly op: WriteOperation | null;
 };
 
-/** What an agreed key shows under every rule. */
+/** The visible value of an agreed key, the same under every rule. */
 export function showAgreed({ value, write }: Agreed): ShownValue {
   return { value: value?.value ?? null, type: value?.type ?? null, version: write.opId };
 }
@@ -28,8 +28,8 @@ export function leafOf({ value, write, edits, hash }: Agreed): Leaf {
 }
 
 /**
- * The key after a write that causally follows what is held (undefined: an absent key); null where some rule might
- * find the two concurrent.
+ * The agreed state after a write that causally follows `held` (undefined for an absent key). Null if some rule might
+ * treat the two as concurrent.
  */
 export function succeed(
   held: Agreed | undefined,
@@ -48,7 +48,7 @@ export function succeed(
   const next: Agreed = { value, write, op, covered, edits, hash };
   const isFresh = isEmpty(context) && upon.length === 0;
   if (held === undefined) return isFresh ? next : null;
-  // Its site had already dropped the tombstone that is still held here.
+  // The origin had already purged the tombstone that this site still holds.
   if (isFresh && held.value === null && supersedes(next, held, beats)) return next;
   const [parent] = upon;
   const isChild = upon.length === 1 && parent?.stream === held.write.stream && parent.seq === held.write.seq;
@@ -63,10 +63,7 @@ export function supersedes(next: Agreed, held: Agreed, beats: Beats): boolean {
   return hasSeen(next.write.shadow, held.write) && beats(next, held);
 }
 
-/**
- * Its author had read exactly the writes that are here. Data from before there were many writers (`seq` 0) counts as
- * read.
- */
+/** True if the writer had read exactly the writes stored here. Seeded data (`seq` 0) counts as read. */
 function hasReadJust({ write, covered }: Agreed, context: ReplicatedOp["shadow"]): boolean {
   if (write.seq > 0 && (context[write.stream] ?? -1) < write.seq) return false;
   for (const stream of Object.keys(context))
@@ -74,7 +71,10 @@ function hasReadJust({ write, covered }: Agreed, context: ReplicatedOp["shadow"]
   return true;
 }
 
-/** Yjs counts a text in code units, but keeps no half of a character that is two of them. */
+/**
+ * False for an edit of text that contains surrogates: Yjs indexes by code unit but cannot store half a pair, so its
+ * result might differ.
+ */
 function liesAlike(value: TypedValue | null, op: WriteOperation): boolean {
   const isEdit = op.f === "insert" || op.f === "erase";
   return !isEdit || value?.type !== "text" || !/[\ud800-\udfff]/.test(value.value);

@@ -2,31 +2,31 @@ import type { WriteOperation } from "../protocol/operation";
 import type { Write } from "../protocol/site/merge-copy";
 import { compareLwwHlc, hasSeen } from "./write";
 
-/** A write and the operation it carries out; null when the write came in a copy, without its operation. */
+/** A write and its operation. `op` is null if the write arrived in a snapshot. */
 export type KnownWrite = { readonly write: Write; readonly op: WriteOperation | null };
 
 /**
  * The heads of each key, which are its causally latest writes, and the one of them with the highest hybrid timestamp.
  */
 type Frontier = {
-  /** Takes a write in, in any order, and gives the known writes of its key that are concurrent with it. */
+  /** Adds a write, in any order, and returns the key's heads that are concurrent with it. */
   readonly add: (key: string, known: KnownWrite) => readonly KnownWrite[];
-  /** The write of the greatest hybrid clock: no write of the key happened after it. */
+  /** The write with the highest hybrid timestamp. No write to the key happened after it. */
   readonly latest: (key: string) => Write | null;
   readonly keys: () => Iterable<string>;
-  /** The causally latest writes of a key; null where nothing is known of it. */
+  /** The causally latest writes to a key, or null for an unknown key. */
   readonly heads: (key: string) => readonly Write[] | null;
   readonly bury: (key: string) => void;
 };
 
 type Entry = { latest: Write; heads: readonly KnownWrite[] };
 
-/** Honest sites make no more heads than there are streams; more come only from one that lies about its causal past. */
+/** Correct sites produce at most one head per stream. More can come only from forged version vectors. */
 const headsAtMost = 64;
 
 /**
- * An empty frontier. Happened-before is read off the writes' version vectors (`shadow`). It is transitive, so that
- * comparing with the heads is enough.
+ * Detects concurrent writes from their version vectors (`shadow`). Happened-before is transitive, so comparing with
+ * the heads is enough.
  */
 export function createFrontier(): Frontier {
   const entries = new Map<string, Entry>();
@@ -52,7 +52,7 @@ export function createFrontier(): Frontier {
   };
 }
 
-/** A copy brings writes that may be known already. */
+/** A snapshot may repeat known writes. */
 function isSame(a: Write, b: Write): boolean {
   return a.stream === b.stream && a.seq === b.seq;
 }

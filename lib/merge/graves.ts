@@ -2,15 +2,15 @@ import type { MergeCopy, StampedKey, Write } from "../protocol/site/merge-copy";
 import type { State } from "./store-state";
 import type { Mark } from "./write";
 
-/** A deleted key, and the tombstones that the rules still hold of it. */
+/** A deleted key and its tombstones under all rules. */
 export type Grave = { readonly key: string; readonly writes: readonly Mark[] };
 
-/** One rule's tombstones of a key, and how it drops them. */
+/** One rule's tombstones for a key, and a function that purges them. */
 type Cell = { readonly writes: readonly Mark[]; readonly bury: () => void };
 
 /**
- * All tombstones, by key. A key may be deleted under some rules and present under others. Numbers that the
- * application adds up are never dropped: their sums count what was before the deletion too.
+ * All tombstones, by key. A key may be deleted under some rules and present under others. Keys under a `sum` rule are
+ * never purged, because the sum includes changes from before the delete.
  */
 export function gravesOf(state: State): readonly Grave[] {
   return [...state.graves].flatMap((key) => {
@@ -21,8 +21,8 @@ export function gravesOf(state: State): readonly Grave[] {
 }
 
 /**
- * Drops a key's tombstones under every rule; values that are present stay. With `fromLog` the log drops those writes
- * too.
+ * Purges a key's tombstones under every rule, leaving live values. With `fromLog`, also truncates the log up to those
+ * writes.
  */
 export function bury(state: State, key: string, fromLog: boolean): void {
   for (const { writes, bury: forget } of cellsOf(state, key)) {
@@ -34,7 +34,7 @@ export function bury(state: State, key: string, fromLog: boolean): void {
   for (const view of [state.agreed, ...Object.values(state.views)]) view.settle(key);
 }
 
-/** The values that a copy would resurrect: deleted here, and the tombstone dropped since. */
+/** The values that a snapshot would resurrect because their tombstones were purged here. */
 export function returningIn({ known, seen }: State, { agreed, lww }: MergeCopy): readonly StampedKey[] {
   return [...agreed, ...lww].filter(({ key, value, write: { stream, seq } }) => {
     const wasSeen = seq > 0 && seq <= (seen[stream] ?? 0);
@@ -42,7 +42,7 @@ export function returningIn({ known, seen }: State, { agreed, lww }: MergeCopy):
   });
 }
 
-/** True where any rule holds a value or a tombstone of the key. */
+/** True if any rule stores a value or tombstone for the key. */
 export function isHeld({ known, rules }: State, key: string): boolean {
   return (known.get(key) ?? null) !== null || rules.all.some((rule) => rule.holds(key));
 }
@@ -56,7 +56,7 @@ function cellsOf(state: State, key: string): readonly Cell[] {
   });
 }
 
-/** Where all rules share one state of the key (`agreed.ts`) they have one tombstone. */
+/** An agreed key has one tombstone, shared by all rules. */
 function agreedCell({ known, agreed, rules }: State, key: string, write: Write): Cell {
   const bury = () => {
     known.delete(key);

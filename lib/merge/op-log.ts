@@ -2,7 +2,7 @@ import { immutableBytes } from "../kernel/json";
 import { limits } from "../protocol/limits";
 import type { ReplicatedOp } from "../protocol/site/replicated-op";
 
-/** A write kept for catching up, with the size of its JSON in UTF-8. */
+/** A write retained for anti-entropy, with its JSON size in bytes. */
 export type LoggedOp = { readonly op: ReplicatedOp; readonly bytes: number };
 
 /** The newest writes of every stream, each stream without gaps; bounded in number and size. */
@@ -11,17 +11,16 @@ export type OpLog = {
   readonly add: (stream: string, op: ReplicatedOp) => LoggedOp;
   /** The stream's writes after the `n`th; null when the log no longer reaches back that far. */
   readonly since: (stream: string, n: number) => readonly LoggedOp[] | null;
-  /** Every write of one key, in no order. */
+  /** All logged writes to a key, unordered. */
   readonly of: (key: string) => readonly ReplicatedOp[];
-  /** The stream now starts after its `n`th write: those up to it came in a copy. */
+  /** Restarts the stream after write `n`, once a snapshot has covered the earlier ones. */
   readonly restart: (stream: string, n: number) => void;
-  /** Gives up the stream's writes up to its `n`th: whoever lacks one of them gets a copy. */
+  /** Truncates the stream up to write `n`. A peer that needs those writes gets a snapshot. */
   readonly forget: (stream: string, n: number) => void;
 };
 
 type Stream = { floor: number; ops: LoggedOp[] };
 
-/** An empty log. */
 export function createOpLog(): OpLog {
   const streams = new Map<string, Stream>();
   let count = 0;
@@ -35,7 +34,7 @@ export function createOpLog(): OpLog {
     }
   }
 
-  /** The longest stream gives up its oldest, so that one busy site does not push out a quiet one's writes. */
+  /** Evicts from the longest stream, so that a busy site cannot push out a quiet site's writes. */
   function trim(): void {
     while (count > limits.logEntries || bytes > limits.logBytes) {
       const longest = [...streams.values()].reduce((a, b) => (b.ops.length > a.ops.length ? b : a));

@@ -9,9 +9,9 @@ export type Receipt = {
   readonly key: string;
   readonly merge: MergeRule;
   readonly outcome: "kept" | "overwritten" | "merged" | "sibling" | "refused";
-  /** The write that is shown instead, or beside it; else null. */
+  /** The write that replaced it or is its sibling, if any. */
   readonly by: OpId | null;
-  /** True when the winner had not seen the loser: nobody decided to lose it. */
+  /** True if the winner had not seen the loser, so the loss was unintended. */
   readonly unseen: boolean;
   readonly why: string;
 };
@@ -19,16 +19,15 @@ export type Receipt = {
 /** The latest receipt of each write under each rule, bounded. Only conflicts and refusals get one. */
 export type Receipts = {
   readonly add: (receipt: Receipt) => void;
-  /** What is on record of a write under a rule; null where nothing is. */
+  /** The recorded outcome of a write under a rule, or null. */
   readonly outcomeOf: (merge: MergeRule, op: OpId) => Receipt["outcome"] | null;
-  /** Newest first; the same array until something changed. */
+  /** Newest first. Returns the same array until a receipt is added. */
   readonly list: () => readonly Receipt[];
 };
 
-/** An empty collection. */
 export function createReceipts(): Receipts {
   const latest = new Map(mergeRules.map((merge) => [merge, new Map<OpId, Receipt>()]));
-  /** In the order in which they were written, with those that a later one of the same write and rule has replaced. */
+  /** In insertion order, including superseded receipts. */
   let written: Receipt[] = [];
   let list: readonly Receipt[] | null = null;
 
@@ -57,12 +56,12 @@ export function createReceipts(): Receipts {
   };
 }
 
-/** A write whose effect shows beside or above a conflicting one. */
+/** Receipt for a write that survived a conflict. */
 export function kept(merge: MergeRule, key: string, write: Write, why: string): Receipt {
   return { op: write.opId, key, merge, outcome: "kept", by: null, unseen: false, why };
 }
 
-/** A write lost to one that did not know of it. */
+/** Receipt for a write that lost to one that had not seen it. */
 export function overwritten(merge: MergeRule, key: string, write: Write, by: OpId, why: string): Receipt {
   return { op: write.opId, key, merge, outcome: "overwritten", by, unseen: true, why };
 }

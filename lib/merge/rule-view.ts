@@ -2,40 +2,40 @@ import { hexOf, type Lanes, lanesOf } from "../kernel/digest";
 import { canonicalJson, type Json } from "../kernel/json";
 import type { DataType } from "../protocol/site/replicated-op";
 
-/** What one rule shows for a key; an absent key that was written once has a null type and a version. */
+/** A key's visible value under one rule. A deleted key has a null type but still has a version. */
 export type ShownValue = {
   readonly value: Json;
   readonly type: DataType | null;
   readonly version: string | null;
-  /** Every write behind the value where it is more than one, and no rule has made one value of them. */
+  /** Ids of the sibling writes behind the value. */
   readonly beside?: readonly string[];
-  /** Those of `beside` that are deletions: another site may have forgotten them already. */
+  /** The tombstones among `beside`. Another site may already have purged them. */
   readonly deletions?: readonly string[];
-  /** Why the application's function made no value of them. */
+  /** Why the application's merge function failed. */
   readonly fault?: string;
-  /** The values beside the one shown that lost to it and are still there. */
+  /** Losing values that are retained as conflicts. */
   readonly conflicts?: readonly Json[];
 };
 /** A key that is present. */
 export type ShownKey = ShownValue & { readonly type: DataType };
 
-/** What one rule shows for every key, computed only when asked and only for keys touched since. */
+/** Materialised view of all keys under one rule. `touch` invalidates a key, which is recomputed on the next read. */
 export type RuleView = {
   readonly touch: (key: string) => void;
-  /** Looks at a key at once, so that not even its name waits for a reader who may never come. */
+  /** Recomputes a key immediately, so that a purged key does not linger in the dirty sets. */
   readonly settle: (key: string) => void;
-  /** The present keys as plain data; the same object until something changed. */
+  /** The present keys as plain data. Returns the same object until something changes. */
   readonly keys: () => Readonly<Record<string, ShownKey>>;
   readonly values: () => Readonly<Record<string, Json>>;
-  /** Equal texts mean equal keys, values and versions. Does not depend on the order of writes. */
+  /** Digest of keys, values and versions, independent of write order. */
   readonly digest: () => string;
-  /** The same as four numbers; those of two sets of keys add up to those of both. */
+  /** The digest as four numbers. Additive over disjoint sets of keys. */
   readonly lanes: () => Lanes;
 };
 
 /**
- * A view over `show`, which computes one key; nothing is shown of a key until it is touched. Beneath it
- * lies `base`, with keys of its own.
+ * Creates a view that computes each key with `show`, overlaid on `base`. A key appears only after it has been
+ * touched.
  */
 export function createRuleView(show: (key: string) => ShownValue, base: RuleView | null = null): RuleView {
   const shown = new Map<string, ShownKey>();
@@ -59,7 +59,7 @@ export function createRuleView(show: (key: string) => ShownValue, base: RuleView
     stale.clear();
   }
 
-  /** A sum over the keys, so that one changed key costs one key. */
+  /** The digest is a sum over keys, so it can be updated incrementally. */
   function redigest(key: string): void {
     const now = shown.get(key);
     const next = now === undefined ? none : digestOfKey(key, now);
@@ -102,13 +102,13 @@ function isPresent(shown: ShownValue): shown is ShownKey {
   return shown.type !== null;
 }
 
-/** What was last given out, and what lay beneath it then. */
+/** A cached result and the base it was built on. */
 type Made<T> = {
   readonly all: Readonly<Record<string, T>>;
   readonly beneath: Readonly<Record<string, T>> | null;
 };
 
-/** The keys of `shown` over those beneath; what was made `before` where nothing has changed. */
+/** Overlays `shown` on `beneath`, reusing `before` if nothing changed. */
 function over<T>(
   beneath: Made<T>["beneath"],
   before: Made<T> | null,

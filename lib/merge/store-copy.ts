@@ -13,17 +13,17 @@ import { raise, raised, type State } from "./store-state";
 import { agree, beatsIn, mayAgree, mergeApart, setApart } from "./take";
 import { type Knowledge, knownBy } from "./write";
 
-/** Everything held, for a site that must start from it or has fallen behind the log. */
+/** Snapshots the store, for a site that is starting or has fallen behind the log. */
 export function copyState({ seen, past, hlc, known, rules }: State): MergeCopy {
   const agreed = [...known].flatMap(([key, held]) => (held === null ? [] : [bare(key, held)]));
   const parts = rules.all.map(({ copies }) => copies.make());
-  // Each part of the schema is that of one rule.
+  // Together the rules supply the remaining fields of the schema.
   return Object.assign({ kind: "merge", seen, past: { ...past }, hlc, agreed }, ...parts) as MergeCopy;
 }
 
 /**
- * Merges a copy in. A write that only one side holds stays, unless the other side has seen it: then it was replaced
- * or deleted there. A copy that Yjs cannot read changes nothing.
+ * Merges a snapshot. A write that only one side stores survives unless the other side has seen it, which means it was
+ * replaced or deleted there. A snapshot that Yjs rejects changes nothing.
  */
 export function installCopy(
   state: State,
@@ -54,7 +54,7 @@ export function installCopy(
   return null;
 }
 
-/** Forgets what the copy's site has seen and holds no more: it was replaced there, or deleted and forgotten. */
+/** Drops what the sender has seen but no longer stores, because it was replaced, or deleted and purged. */
 function dropAbsent(state: State, copy: MergeCopy, apart: ReadonlySet<string>, knowledge: Knowledge): void {
   const agreed = new Set(copy.agreed.map(({ key }) => key));
   for (const [key, held] of state.known) {
@@ -73,7 +73,7 @@ function installAgreed(state: State, key: string, theirs: Agreed, knowledge: Kno
   const ours = state.known.get(key);
   const beats = beatsIn(state);
   if (ours && isPartOf(theirs, ours, beats)) return;
-  // What was seen here and is not held was replaced, or deleted and forgotten since.
+  // Seen here but no longer stored: it was replaced, or deleted and purged.
   if (ours !== null && knowledge?.here(theirs.write)) return;
   const isOne = ours === undefined || (ours !== null && isPartOf(ours, theirs, beats));
   const isGone = ours && knowledge?.there(ours.write) === true && !isSame(ours, theirs);
@@ -85,7 +85,7 @@ function installAgreed(state: State, key: string, theirs: Agreed, knowledge: Kno
   }
 }
 
-/** True where every write behind `early` is behind `late` too. */
+/** True if the history of `late` includes that of `early`. */
 function isPartOf(early: Agreed, late: Agreed, beats: Beats): boolean {
   return covers(late.covered, early.covered) && (isSame(early, late) || supersedes(late, early, beats));
 }
@@ -101,7 +101,9 @@ function bare(key: string, { value, write, covered, edits, hash }: Agreed): Agre
 /** Lower than the timestamp of any clock. */
 const beginning = -(2 ** 52);
 
-/** Writes from before there were many writers: everybody has seen them, and any later write wins. */
+/**
+ * Imports data on entering active-active mode. Seeded writes count as seen by every site and lose to any later write.
+ */
 export function seedKeys(state: State, keys: readonly StoredKey[], shadow: Vector): void {
   const { site, stream } = state;
   for (const { key, type, value, version } of keys) {

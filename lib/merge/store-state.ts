@@ -11,35 +11,34 @@ import { createRules, type Rules } from "./rules/all";
 import type { StampedBy } from "./rules/rule";
 import { streamOf } from "./write";
 
-/** Everything a many-writers site holds. Only the functions of the store change it. */
+/** The data of an active-active site. Only the store's functions mutate it. */
 export type State = {
   readonly site: SiteId;
   readonly actor: number;
   readonly stream: string;
-  /** Writes whose effects are here, by stream; another object after each. */
+  /** Applied writes per stream. Replaced on each change, never mutated. */
   seen: Vector;
-  /** `seen` and its causal past: with itself added, the `shadow` of the next write. */
+  /** `seen` plus its causal past. The next write's `shadow` is this plus the write itself. */
   readonly past: Record<string, number>;
   hlc: Hlc;
-  /** The one rule that is kept; null where all are, as in every city. */
+  /** The only rule to maintain, or null for all of them, as on every live site. */
   readonly only: MergeRule | null;
-  /** What each rule holds of the keys on which they do not agree. */
+  /** Per-rule state for split keys. */
   readonly rules: Rules;
-  /** Every key of which anything is held, tombstones included: what all rules agree on, or null where each holds its own. */
+  /** Every stored key, including tombstones, mapped to its agreed state or to null if it is split. */
   readonly known: Map<string, Agreed | null>;
-  /** Keys of which some rule may hold a tombstone. */
+  /** Keys that may have a tombstone under some rule. */
   readonly graves: Set<string>;
-  /** The keys that all rules agree on, and beneath it what each rule shows of its own. */
+  /** View of the agreed keys. Each of `views` overlays one rule's split keys on it. */
   readonly agreed: RuleView;
   readonly views: Readonly<Record<MergeRule, RuleView>>;
   readonly log: OpLog;
-  /** Null where nobody will ever look at them. */
+  /** Null if receipts are disabled. */
   readonly receipts: Receipts | null;
-  /** By place in the pod (see `actorOf`), the site that was first seen to write under it: nobody else may. */
+  /** The first site seen writing under each pod index (see `actorOf`). No other site may use that index. */
   readonly owners: Map<number, SiteId>;
 };
 
-/** A state without data. */
 export function createState(
   site: SiteId,
   actor: number,
@@ -68,7 +67,7 @@ export function createState(
   };
 }
 
-/** The id of the write that a rule shows for a key; null where it was never written. */
+/** Id of the write visible under a rule, or null if the key was never written. */
 export function versionOf({ known, rules }: State, rule: MergeRule, key: string): string | null {
   const agreed = known.get(key) ?? null;
   if (agreed !== null) return agreed.write.opId;
@@ -76,15 +75,15 @@ export function versionOf({ known, rules }: State, rule: MergeRule, key: string)
   return version === undefined ? show(key).version : version(key);
 }
 
-/** What a rule shows for one key now. */
+/** A key's visible value under a rule. */
 export function readKey({ known, rules }: State, rule: MergeRule, key: string): ShownValue {
   const agreed = known.get(key) ?? null;
   return agreed === null ? rules.by[rule].show(key) : showAgreed(agreed);
 }
 
 /**
- * What a reader of a key has read: every write of it that is here, whichever rule shows it. What one rule has
- * refused another may show, and whoever writes upon that has read it.
+ * The causal context for a read: every write to the key that any rule has applied here. A write rejected by one rule
+ * may be visible under another.
  */
 export function readAt({ known, rules }: State, key: string): Vector {
   const agreed = known.get(key) ?? null;
@@ -100,7 +99,7 @@ export function raise(vector: Record<string, number>, other: Vector): void {
   }
 }
 
-/** `vector` and what is more in `other`. */
+/** Non-mutating `raise`. */
 export function raised(vector: Vector, other: Vector): Vector {
   const both = { ...vector };
   raise(both, other);

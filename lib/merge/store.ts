@@ -30,106 +30,104 @@ type WriteRequest = {
   readonly session: SessionId;
   readonly op: WriteOperation;
   readonly wall: number;
-  /** What the client's session has read of the key. */
+  /** The session's causal context for the key. */
   readonly context: Context;
-  /** The streams that share a bounded counter, this site's own among them. */
+  /** The streams that share a bounded counter's rights, including this site's. */
   readonly holders: readonly string[];
   /** Causal dependencies: every other site applies these writes first. */
   readonly deps?: Vector | null;
 };
 
-/** A wish for rights. */
+/** A request to transfer bounded-counter rights. */
 type TransferRequest = Pick<WriteRequest, "session" | "wall"> & {
   readonly key: string;
   readonly to: string;
   readonly amount: number;
 };
 
-/** `value` is what the client hears: the new value of a counter, else null. */
+/** `value` is returned to the client: a counter's new value, otherwise null. */
 type Accepted = LoggedOp & { readonly value: Json };
 
-/** Why another site's write was not taken in at all, or (an `UpdateRefusal`) not by the `crdt` rule. */
+/** Why a remote write was rejected, either entirely or (`UpdateRefusal`) by the `crdt` rule only. */
 export type ApplyRefusal = UpdateRefusal | "ACTOR_FORGED" | "TOO_MANY_KEYS";
 
-/** `early`: writes before it in its stream, or that it depends on, are missing here. */
+/** `early` means that a predecessor in its stream or a causal dependency is missing. */
 export type Applied =
   | { readonly kind: "applied"; readonly bytes: number; readonly refusal: UpdateRefusal | null }
   | { readonly kind: "duplicate" | "early" }
   | { readonly kind: "refused"; readonly refusal: ApplyRefusal };
 
 /**
- * What an active-active site holds: every merge rule side by side, fed by the same writes. State moves
- * between stores as single writes (`accept` → `apply`) and as whole copies (`copy` → `install`); both
- * commute and repeat harmlessly, so equal `seen` vectors mean equal digests under every rule.
+ * The store of an active-active site. It feeds the same writes to every merge rule. Stores exchange single writes
+ * (`accept` → `apply`) and snapshots (`copy` → `install`). Both are commutative and idempotent, so equal `seen`
+ * vectors imply equal digests under every rule.
  */
 export type MergeStore = {
-  /** Takes a write of this site if the rule that serves allows it, and stamps it for the others. */
+  /** Applies a local write if the serving rule accepts it, and stamps it for replication. */
   readonly accept: (request: WriteRequest, served: MergeRule) => Result<Accepted, Refusal>;
-  /** Passes rights to a key on to another stream, as many as there are; null where there are none. */
+  /** Transfers up to the requested rights to another stream. Null if this site has none. */
   readonly transfer: (request: TransferRequest) => LoggedOp | null;
-  /** What each stream may still use up of a key by itself. */
+  /** Each stream's rights to a bounded counter. */
   readonly rights: (key: string) => Vector;
   /** The name of this site's own stream. */
   readonly stream: string;
   readonly apply: (op: ReplicatedOp, wall: number) => Applied;
-  /** True where `apply` would not find it early. */
+  /** True unless `apply` would return `early`. */
   readonly isDue: (op: ReplicatedOp) => boolean;
   readonly read: (rule: MergeRule, key: string) => ShownValue;
   /** See `Rule.stalledWrites`. */
   readonly stalledWrites: (rule: MergeRule, key: string) => string[] | null;
-  /** What a reader of the key has now read. */
+  /** The causal context for a read of the key. */
   readonly context: (key: string) => Vector;
   readonly version: (rule: MergeRule, key: string) => string | null;
-  /**
-   * The version that a write would replace: of its field where each field is a register of its own, else of the key.
-   */
+  /** The version a write would replace: the field's if versions are per field, otherwise the key's. */
   readonly versionMet: (rule: MergeRule, op: WriteOperation) => string | null;
   readonly keys: (rule: MergeRule) => Readonly<Record<string, ShownKey>>;
   readonly values: (rule: MergeRule) => Readonly<Record<string, Json>>;
   readonly digest: (rule: MergeRule) => string;
   readonly receipts: () => readonly Receipt[];
-  /** How many writes of each stream are in here. */
+  /** The number of writes applied from each stream. */
   readonly seen: () => Vector;
-  /** What the next write's shadow will cover, itself apart. */
+  /** The causal past of the next local write. */
   readonly past: () => Vector;
   readonly hlc: () => Hlc;
-  /** The writes that a store with this `seen` lacks, in causal order; `copy` where the log no longer has them all. */
+  /** The writes that a peer with this `seen` lacks, in causal order, or "copy" if it needs a snapshot. */
   readonly missingFor: (seen: Vector) => readonly LoggedOp[] | "copy";
   readonly copy: () => MergeCopy;
-  /** Puts the application's rules in force: what is held stays, what is shown may change. */
+  /** Sets the application rules. Stored values stay, but visible ones may change. */
   readonly setAppRules: (rules: readonly AppRule[]) => void;
   /**
-   * Merges a copy in; null when it was, else nothing has changed. What either side has seen and does not
-   * hold is gone, unless `forgets`: where deletions are forgotten after a time, such a value comes back.
+   * Merges a snapshot. Returns null on success and changes nothing on failure. Values that either side has seen but
+   * no longer stores are dropped. With `tombstonesExpire` they are resurrected instead.
    */
   readonly install: (copy: MergeCopy, wall: number, forgets?: boolean) => UpdateRefusal | null;
-  /** Of each key in a copy the writes that it shows under a rule. Where that merges values, only the keys on which all agree have any. */
+  /** A snapshot's visible writes under a rule. Covers only agreed keys if the rule merges values. */
   readonly writesIn: (rule: MergeRule, copy: MergeCopy) => readonly StampedKey[];
-  /** The values that a copy would resurrect: deleted here, and the tombstone dropped since. */
+  /** The values that a snapshot would resurrect because their tombstones were purged here. */
   readonly returning: (copy: MergeCopy) => readonly StampedKey[];
   /** The tombstones, by key. */
   readonly graves: () => readonly Grave[];
-  /** The others are being told `seen`. From then on they may drop older versions of the keys that functions merge. */
+  /** Call when announcing `seen` to peers, which may then prune their merge-function history. */
   readonly tell: () => void;
-  /** Drops versions of which every future author will have read a successor. */
+  /** Prunes versions that precede one that every future writer will have read. */
   readonly forgetVersions: (isReadByAll: (write: Write) => boolean) => void;
-  /** How many versions are kept for functions that a site which has seen so much lacks. */
+  /** Number of versions retained for merge functions that `seen` does not cover. */
   readonly versionsLackedBy: (seen: Vector) => number;
-  /** Drops a key's tombstones; with `fromLog` from the log too, so that a site that lacks them gets a full copy. */
+  /** Purges a key's tombstones. `fromLog` also truncates the log, so a peer that lacks them gets a snapshot. */
   readonly bury: (key: string, fromLog: boolean) => void;
-  /** Starts an empty store from a one-writer mode's keys. */
+  /** Fills an empty store with keys from primary-replica mode. */
   readonly seed: (keys: readonly StoredKey[], shadow: Vector) => void;
-  /** The keys as one rule shows them, for a one-writer mode. */
+  /** Exports the keys under one rule for primary-replica mode. */
   readonly portable: (rule: MergeRule) => readonly StoredKey[];
-  /** The siblings that such a mode has no place for: all but the value that `portable` names. */
+  /** The siblings that `portable` omits, since that mode has one value per key. */
   readonly leftBeside: (rule: MergeRule) => readonly LeftBeside[];
 };
 
 const byTime: StampedBy = { order: "time", unit: "key" };
 
 /**
- * An empty store of one site; `actor` names this incarnation of its disk (`actorOf`). `receipts` are for people and
- * cost a tenth of the time. `only`: no other rule is kept.
+ * Creates a site's empty store. `actor` identifies its current disk (`actorOf`). Receipts are for display and take
+ * about 10% of the time. `only` maintains a single rule instead of all.
  */
 export function createMergeStore(
   site: SiteId,
@@ -215,7 +213,7 @@ function accept(state: State, request: WriteRequest, served: MergeRule): Result<
   for (const name of mergeRules) state.rules.by[name].write?.(made, refusedBy.includes(name));
   if (Object.keys(read).length > 0) made.context = read;
   if (isUnread) made.unread = isUnread;
-  // A whole value brings along what came before it, and an edit of Yjs does not.
+  // A whole value includes earlier edits that have not arrived yet, but a Yjs update does not.
   if (!covers(state.seen, held)) made.apart = true;
   if (refusedBy.length > 0) made.refusedBy = refusedBy;
   Object.assign(
@@ -229,7 +227,7 @@ function accept(state: State, request: WriteRequest, served: MergeRule): Result<
   return ok({ op: made, bytes: state.log.add(state.stream, made).bytes, value });
 }
 
-/** Plans a write under every rule; once for all where they agree on the key. */
+/** Plans a write under every rule. For an agreed key the result is computed once. */
 function planWrite({ known, rules, only }: State, wanted: WantedWrite): Readonly<Record<MergeRule, Plan>> {
   const held = known.get(wanted.op.key);
   const same = held === null ? null : applyWrite(held?.value ?? null, wanted.op);
@@ -241,7 +239,7 @@ function planWrite({ known, rules, only }: State, wanted: WantedWrite): Readonly
 
 const notKept: Plan = { result: err({ error: "BAD_OPERATION", why: "This rule is not kept here." }) };
 
-/** The next write of this site's stream: what is the same under every rule. */
+/** Builds the rule-independent fields of the next write in this site's stream. */
 function stampWrite(state: State, { opId, session, op, wall, deps }: WriteRequest): ReplicatedOp {
   const { site: origin, actor, hlc, past, stream } = state;
   const seq = (state.seen[stream] ?? 0) + 1;
@@ -301,7 +299,7 @@ function isDue({ seen }: State, { origin, actor, seq, deps }: ReplicatedOp): boo
   return seq <= (seen[streamOf(origin, actor)] ?? 0) + 1 && (deps === undefined || covers(seen, deps));
 }
 
-/** The writes before it in its own stream come first anyway. */
+/** Omits the write's own stream, which is always applied in order. */
 function depsOf({ stream }: State, deps: Vector | null | undefined): Pick<ReplicatedOp, "deps"> {
   if (!deps) return {};
   const { [stream]: _, ...others } = deps;
@@ -317,8 +315,8 @@ function missingFor(state: State, seen: Vector): readonly LoggedOp[] | "copy" {
     if (writes === null) return "copy";
     missing.push(...writes);
   }
-  // Stream by stream, most writes would come before those that they build on. Yjs keeps all such in one piece, which
-  // it reads and writes anew for each: after a long cut that held a tab for seconds.
+  // In stream order, most writes would precede their dependencies. Yjs re-encodes its whole pending set for each such
+  // update, which can block a tab for seconds after a long partition.
   return missing.sort((a, b) => compareHlc(a.op.hlc, b.op.hlc));
 }
 
@@ -326,10 +324,10 @@ function placeOf(actor: number): number {
   return Math.floor(actor / incarnationsPerSite);
 }
 
-/** A value that stood beside the one that a mode without siblings keeps of its key. */
+/** A sibling lost by switching to a mode without siblings. */
 type LeftBeside = Present & { readonly key: string };
 
-/** Every key ever written as one value, by name, as one rule shows it; a null type is a deleted one. */
+/** Every key with a single value under one rule, sorted by name. A null type marks a tombstone. */
 function portableKeys(state: State, rule: MergeRule): readonly StoredKey[] {
   return [...state.known.keys()].sort().flatMap((key) => {
     const shown = readKey(state, rule, key);
@@ -340,7 +338,7 @@ function portableKeys(state: State, rule: MergeRule): readonly StoredKey[] {
   });
 }
 
-/** What `portableKeys` cannot carry: where nobody has settled several values, all but the version shown. */
+/** All unresolved siblings except the visible version. */
 function leftBeside(state: State, rule: MergeRule): readonly LeftBeside[] {
   return [...state.known.keys()].flatMap((key) => {
     const values = standing(state, rule, key);
@@ -354,7 +352,7 @@ function chosen(values: readonly Present[], shown: ShownValue): Pick<ShownValue,
   return values.find(({ write }) => write.opId === shown.version)?.value ?? shown;
 }
 
-/** The values that stand side by side; empty where all rules agree, or this one makes one of them. */
+/** Empty for an agreed key, or if the rule merges its siblings. */
 function standing({ rules }: State, rule: MergeRule, key: string): readonly Present[] {
   return rules.by[rule].standing?.(key) ?? [];
 }

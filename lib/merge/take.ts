@@ -9,8 +9,8 @@ import { raise, type State, versionOf } from "./store-state";
 import { compareLwwHlc, type Knowledge, writeOf } from "./write";
 
 /**
- * Takes a write in, unless a rule refused it there. Its Yjs update, if it has one, is in the document
- * already. Called once for each write, in the order of its stream, at its origin and everywhere else.
+ * Applies a write under every rule not in `refusedBy`. Its Yjs update must already be in the document. Called once
+ * per write, in stream order, at every site including the origin.
  */
 export function takeWrite(state: State, op: ReplicatedOp, refusedBy: readonly MergeRule[]): void {
   const { known, rules } = state;
@@ -39,7 +39,6 @@ export function takeWrite(state: State, op: ReplicatedOp, refusedBy: readonly Me
   state.seen = { ...state.seen, [write.stream]: op.seq };
 }
 
-/** Gives a write to every rule that did not refuse it, each of which holds the key for itself. */
 function takeApart(state: State, op: ReplicatedOp, write: Write, refusedBy: readonly MergeRule[]): void {
   const { rules, receipts } = state;
   const refusing = refusedBy.map((name) => rules.by[name]);
@@ -47,38 +46,38 @@ function takeApart(state: State, op: ReplicatedOp, write: Write, refusedBy: read
   for (const name of refusedBy) receipts?.add(refused(state, name, op));
 }
 
-/** The rules may differ on the key from now on: each gets the state that it would have had all along. */
+/** Splits an agreed key, giving each rule the state it would have built by itself. */
 export function setApart(state: State, key: string): void {
   const agreed = state.known.get(key);
   state.known.set(key, null);
   if (agreed === undefined || agreed === null) return;
   state.agreed.touch(key);
-  // What is still known of the writes behind the value, in the order in which they were made.
+  // The key's writes still in the log, sorted into causal order below.
   const logged = state.log.of(key).map((op) => ({ op, write: writeOf(op) }));
   logged.sort((a, b) => compareLwwHlc(a.write, b.write));
   for (const rule of state.rules.all) rule.adopt(key, agreed, null, logged);
 }
 
-/** Merges what was agreed on elsewhere into what each rule holds here. */
+/** Merges another site's agreed state into each rule's local state. */
 export function mergeApart({ rules }: State, key: string, agreed: Agreed, knowledge: Knowledge | null): void {
   for (const rule of rules.all) rule.adopt(key, agreed, knowledge, []);
 }
 
-/** One state of the key for all rules. */
+/** Stores one state for the key, shared by all rules. */
 export function agree(state: State, key: string, agreed: Agreed): void {
   state.known.set(key, agreed);
   state.agreed.touch(key);
 }
 
 /**
- * Whether one state of the key can stand for all rules: false where one of them keeps more than a value, or would
- * show another than `value`.
+ * Whether all rules can share the key's state. False if one stores more than a value, or would show something other
+ * than `value`.
  */
 export function mayAgree({ rules }: State, key: string, value?: TypedValue | null): boolean {
   return rules.all.every((rule) => rule.mayAgree?.(key, value) ?? true);
 }
 
-/** How the rules of a site that go by clocks compare two values. */
+/** Combines the comparisons of all clock-based rules. */
 export function beatsIn({ rules }: State): Beats {
   return (next, held) => rules.all.every((rule) => rule.beats?.(next, held) ?? true);
 }

@@ -7,18 +7,16 @@ import { limits } from "../protocol/limits";
 import type { WriteOperation } from "../protocol/operation";
 import type { DataType, TypedValue } from "../protocol/site/replicated-op";
 
-/** Why an operation certainly did not happen; `value` is what a failed `cas` read. */
+/** Why an operation definitely did not take effect. `value` is what a failed `cas` read. */
 export type Refusal = { readonly error: ErrorCode; readonly why: string; readonly value?: Json };
 
-/** The key holds another type of data than the operation works on. */
 export function wrongType(key: string, held: string, wanted: string): Refusal {
   return { error: "WRONG_TYPE", why: `The key "${key}" holds a ${held}, and this works on a ${wanted}.` };
 }
 
-/** The whole value would pass the limit. */
 export const tooLarge: Refusal = { error: "VALUE_TOO_LARGE", why: "The value would be larger than 16 KB." };
 
-/** The type of data that each write works on; null works on any. */
+/** The data type each write requires, or null for any. */
 export const typeOfWrite: Readonly<Record<WriteOperation["f"], DataType | null>> = {
   put: "register",
   cas: "register",
@@ -29,14 +27,13 @@ export const typeOfWrite: Readonly<Record<WriteOperation["f"], DataType | null>>
   patch: "record",
   insert: "text",
   erase: "text",
-  // A counter, or a register that holds a whole number: the operation looks for itself.
+  // Accepts a counter or an integer register, and checks this itself.
   reserve: null,
 };
 
 /**
- * What a write makes of the whole value it finds; null is an absent key. This is the meaning of every
- * operation wherever one copy of the data decides: at a one-writer site, and at the origin of a write
- * under a last-write-wins rule. A set, record or text from which the last part was taken is absent.
+ * Applies a write to a value (null for an absent key). These are the sequential semantics of every operation, used on
+ * a primary and at the origin of a last-write-wins write. An empty set, record or text is absent.
  */
 export function applyWrite(held: TypedValue | null, op: WriteOperation): Result<TypedValue | null, Refusal> {
   const wanted = typeOfWrite[op.f];
@@ -44,7 +41,7 @@ export function applyWrite(held: TypedValue | null, op: WriteOperation): Result<
     return err(wrongType(op.key, held.type, wanted));
   }
   const next = computed(held, op);
-  // What a write brings whole was measured when it came in, and each rule would measure it again.
+  // Put and CAS values were size-checked on admission. Avoid repeating that for every rule.
   if (!next.ok || next.value === null || op.f === "put" || op.f === "cas") return next;
   return jsonBytes(next.value.value) > limits.valueBytes ? err(tooLarge) : next;
 }
@@ -115,10 +112,7 @@ function membersOf(held: TypedValue | null): readonly Json[] {
   return held?.type === "set" ? held.value : [];
 }
 
-/**
- * The elements as a set value, each once and without one of them, in the order of their canonical JSON;
- * null when none is left.
- */
+/** Builds a set value without duplicates or `without`, sorted by canonical JSON. Null if it is empty. */
 export function setOf(elements: readonly Json[], without?: Json): TypedValue | null {
   const byName = new Map(elements.map((element) => [canonicalJson(element), element]));
   if (without !== undefined) byName.delete(canonicalJson(without));

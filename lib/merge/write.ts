@@ -4,18 +4,18 @@ import type { Write } from "../protocol/site/merge-copy";
 import { incarnationsPerSite, type ReplicatedOp } from "../protocol/site/replicated-op";
 import type { Vector } from "../protocol/vector";
 
-/** Packs a site's place in its pod and the incarnation in which its disk was new; see `actorSchema`. */
+/** Packs a site's pod index and the incarnation that created its disk. See `actorSchema`. */
 export function actorOf(index: number, incarnation: number): number {
   return (index + 1) * incarnationsPerSite + (incarnation % incarnationsPerSite);
 }
 
-/** Names an actor's stream of writes in version vectors: the site alone for its first disk. */
+/** An actor's stream name in version vectors. For a site's first disk it is just the site id. */
 export function streamOf(origin: SiteId, actor: number): string {
   const incarnation = actor % incarnationsPerSite;
   return incarnation === 1 ? origin : `${origin}#${incarnation}`;
 }
 
-/** What rules and receipts remember of a write once its effect is in the store. */
+/** The metadata that rules and receipts retain for an applied write. */
 export function writeOf(op: ReplicatedOp): Write {
   const { opId, seq, origin: site, wallMs, hlc, shadow, edits } = op;
   const stream = streamOf(site, op.actor);
@@ -23,29 +23,29 @@ export function writeOf(op: ReplicatedOp): Write {
   return { opId, stream, seq, site, wallMs, hlc, shadow, edits };
 }
 
-/** True when `write` happened before whatever has `past` behind it. */
+/** True if the version vector `past` covers `write`. */
 export function hasSeen(past: Vector, write: Write): boolean {
   return (past[write.stream] ?? 0) >= write.seq;
 }
 
-/** The last resort of every rule's order, so that no two writes tie: the streams' names, then the count. */
+/** The final tie-break of every order: stream name, then sequence number. */
 export function comparePlaces(a: Write, b: Write): number {
   return a.stream < b.stream ? -1 : a.stream > b.stream ? 1 : a.seq - b.seq;
 }
 
-/** As much of a write as decides whether it may be forgotten. */
+/** The fields that decide whether a tombstone can be purged. */
 export type Mark = Pick<Write, "stream" | "seq" | "wallMs">;
 
 /**
- * What two sites know when one installs the other's copy. A write that a site has seen and does not hold
- * was replaced there, or deleted and the deletion forgotten since: it must not come back.
+ * Which writes the receiver (`here`) and sender (`there`) of a snapshot have seen. A write that a site has seen but
+ * no longer stores was replaced or deleted there, and must not be resurrected.
  */
 export type Knowledge = {
   readonly here: (write: Write) => boolean;
   readonly there: (write: Write) => boolean;
 };
 
-/** The writes that a vector covers; `isEmpty` of a site that has nothing, not even what the cluster began with. */
+/** Predicate for the writes that `seen` covers. A site that `isEmpty` has not even seen the seeded data. */
 export function knownBy(seen: Vector, isEmpty: boolean): (write: Write) => boolean {
   return ({ stream, seq }) => !isEmpty && seq <= (seen[stream] ?? 0);
 }

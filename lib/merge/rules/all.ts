@@ -7,7 +7,7 @@ import { createTreeRule } from "./revision-rule";
 import type { Rule, RuleSite } from "./rule";
 import { createSiblingRule } from "./sibling-rule";
 
-/** Every merge rule of one site, by name and in the order in which each takes what comes. */
+/** A site's merge rules, by name and in the order in which they receive each write. */
 export type Rules = {
   readonly by: Readonly<Record<MergeRule, Rule>>;
   readonly all: readonly Rule[];

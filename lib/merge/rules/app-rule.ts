@@ -19,8 +19,8 @@ import { type Context, type Fold, presentIn, unfolded } from "./siblings";
 import { createVersions } from "./versions";
 
 /**
- * The application's own merge: keeps values like `siblings`, and shows what the application's rules make of them. They
- * come with the cluster's settings, and may change while it runs.
+ * The `app` merge rule: stores values like `siblings` and resolves them on read with the application's rules. Those
+ * are part of the cluster settings and may change at run time.
  */
 export function createAppRule(site: RuleSite): Rule {
   let rules: readonly AppRule[] = [];
@@ -42,7 +42,7 @@ export function createAppRule(site: RuleSite): Rule {
       if (!merged.ok && isRunaway(merged.error.why)) stalled.add(key);
       return merged.ok ? merged : { fault: merged.error.why };
     }
-    // One value alone is what its writer made of all that it had read: there is nothing to merge.
+    // A single value already reflects everything its writer had read, so there is nothing to merge.
     const value = presentIn(all).length > 1 ? mergeByRules(all, key, rules, sums.of) : null;
     return value === null ? unfolded : { value };
   };
@@ -57,7 +57,7 @@ export function createAppRule(site: RuleSite): Rule {
     return agreed ? showAgreed(agreed) : beside.show(key);
   };
 
-  /** What a write adds to the numbers that the application adds up. */
+  /** The write's deltas for `sum` rules. */
   function deltasUnder({ op }: WantedWrite, { result }: Plan): Partial<ReplicatedOp> {
     if (!result.ok || rules.length === 0) return {};
     const { type, value } = shown(op.key);
@@ -66,7 +66,7 @@ export function createAppRule(site: RuleSite): Rule {
     return deltas === null ? {} : { deltas };
   }
 
-  /** Where a function merges the key, every write of it is kept with what its writer had read. */
+  /** Records the write and its causal context if a custom function merges the key. */
   function keepVersion(op: ReplicatedOp): void {
     if (programFor(rules, op.op.key) !== null) versions.take(op.op.key, versionOf(op));
   }
@@ -98,7 +98,7 @@ export function createAppRule(site: RuleSite): Rule {
     isPlain: ({ deltas }) => deltas === undefined,
     mayAgree: (key) => rulesAbout(rules, key).length === 0,
     holds: (key) => beside.holds(key) || sums.has(key) || versions.has(key),
-    // Numbers that are added up stay for good: their sums count what was before the deletion too.
+    // Summed keys are never purged, because the sum includes changes from before the delete.
     grave: (key) => (sums.has(key) || versions.has(key) ? null : beside.map.grave(key)),
     copies: {
       ...beside.copies,
@@ -137,13 +137,13 @@ export function createAppRule(site: RuleSite): Rule {
   };
 }
 
-/** True for a value that somebody made of a reading which others need not remember any more. */
+/** True for a put or delete based on a read so old that other sites may have pruned that version. */
 function isBehind({ f }: WriteOperation, context: Context, told: Vector): boolean {
   const isReading = context !== null && context !== "held";
   return (f === "put" || f === "delete") && isReading && !covers(context, told);
 }
 
-/** A write as a function's history keeps it. */
+/** Converts a write to an entry in the version history. */
 export function versionOf(op: ReplicatedOp): Version {
   return { value: valueUnder("app", op), write: writeOf(op), context: op.context ?? {} };
 }

@@ -9,10 +9,10 @@ import type { Sibling } from "./dotted-map";
 import { type Present, presentIn } from "./siblings";
 
 /**
- * The application's own merge (Cosmos DB's custom resolution, Dynamo's shopping cart), as a list of
- * rules instead of a program: each names keys, perhaps one field of them, and what becomes of values
- * that nobody has chosen between. Every rule is commutative by construction, and data cannot escape
- * from anything; see `lib/decisions/application-rules-are-data.md`.
+ * Merges siblings by declarative application rules (compare Cosmos DB's custom resolution and Dynamo's shopping
+ * cart). Each rule has a key pattern, an optional field and a strategy. Rules are commutative by construction and,
+ * being data, need no sandbox; see `lib/decisions/application-rules-are-data.md`. Returns null if the conflict
+ * remains.
  */
 export function mergeByRules(
   all: readonly Sibling[],
@@ -24,7 +24,7 @@ export function mergeByRules(
   const latest = inTime.at(-1);
   if (latest === undefined || inTime.some(({ value }) => value.type !== latest.value.type)) return null;
   const merged = mergeValues(inTime, (field) => ruleFor(rules, key, field), sums(key));
-  // Merging keeps the type: a set stays a list, a record an object, and the others one value of their kind.
+  // Every strategy preserves the data type, so the cast is safe.
   return merged === undefined ? null : ({ type: latest.value.type, value: merged } as TypedValue);
 }
 
@@ -46,7 +46,7 @@ function mergeValues(inTime: readonly Present[], choose: Choose, sums: Vector): 
   return Object.fromEntries(merged) as Json;
 }
 
-/** `values` from the earliest to the latest; undefined where the rule means nothing for them. */
+/** `values` are oldest first. Returns undefined if the rule does not apply to them. */
 function mergeOne(values: readonly Json[], rule: AppRule["rule"], sum: number | undefined): Json | undefined {
   const numbers = values.filter((value) => typeof value === "number");
   const areNumbers = numbers.length === values.length;
@@ -69,8 +69,8 @@ function mergeOne(values: readonly Json[], rule: AppRule["rule"], sum: number | 
 }
 
 /**
- * By how much a write changes each number that a `sum` rule adds up: the field's name, or "" for a whole
- * value. `before` is what its site showed; null where no such number changes.
+ * How much a write changes each number under a `sum` rule, by field name ("" for the whole value). `before` is the
+ * value at the origin. Null if none changes.
  */
 export function deltasOf(
   op: WriteOperation,
@@ -91,7 +91,7 @@ function numberIn(typed: TypedValue | null, field: string): number {
   return typeof value === "number" ? value : 0;
 }
 
-/** The rules that may decide about a key: of several about one field, or about all of it, the first. */
+/** The rules that apply to a key: the first whole-key rule, or else the first rule for each field. */
 export function rulesAbout(rules: readonly AppRule[], key: string): readonly AppRule[] {
   const about = rules.filter((each) => matches(each.key, key));
   const first = about.filter((each, i) => about.findIndex(({ field }) => field === each.field) === i);
@@ -99,7 +99,7 @@ export function rulesAbout(rules: readonly AppRule[], key: string): readonly App
   return whole === undefined ? first : [whole];
 }
 
-/** Rules in words, for a receipt or a page: `max for "stock*"`. */
+/** Describes rules for a receipt or the UI: `max for "stock*"`. */
 export function ruleWords(rules: readonly AppRule[]): string {
   return rules
     .map(
@@ -109,13 +109,13 @@ export function ruleWords(rules: readonly AppRule[]): string {
     .join(", ");
 }
 
-/** The program with the function that merges a key; null where there is none. */
+/** Source of the key's custom merge function, or null. */
 export function programFor(rules: readonly AppRule[], key: string): string | null {
   const [whole] = rulesAbout(rules, key);
   return whole?.rule === "code" ? (whole.code ?? null) : null;
 }
 
-/** The first rule that names the key and the field. */
+/** The first rule that matches the key and field. */
 export function ruleFor(
   rules: readonly AppRule[],
   key: string,
@@ -124,7 +124,7 @@ export function ruleFor(
   return rules.find((each) => (each.field ?? null) === field && matches(each.key, key))?.rule ?? null;
 }
 
-/** A pattern is a key, or the beginning of keys and a star. */
+/** A pattern is an exact key, or a prefix followed by `*`. */
 function matches(pattern: string, key: string): boolean {
   return pattern.endsWith("*") ? key.startsWith(pattern.slice(0, -1)) : key === pattern;
 }

@@ -5,23 +5,22 @@ import type { ShownValue } from "../rule-view";
 import { compareLwwHlc, writeOf } from "../write";
 
 /**
- * Bounded counters (Balegas et al., 2015; Antidote's `counter_b`): a count that never falls below zero,
- * although every site counts down alone. Each stream may use up only the rights that it holds; an
- * increment makes new ones, a transfer moves some. All parts only grow, and each is written by one
- * stream, so merging is the greater of each.
+ * Bounded counters (Balegas et al., 2015; Antidote's `counter_b`), which never go below zero although sites decrement
+ * without coordination. A stream may spend only the rights it holds. Increments create rights and transfers move
+ * them. Every entry is monotonic and has one writer, so merging takes the pointwise maximum.
  */
 export type Accounts = {
   readonly has: (key: string) => boolean;
   readonly value: (key: string) => number;
   /** The latest write that changed the count. */
   readonly latest: (key: string) => Write | null;
-  /** What a stream may still use up by itself. */
+  /** How much a stream may still spend without coordination. */
   readonly rights: (key: string, stream: string) => number;
   /** Every stream that holds rights, and how many. */
   readonly holders: (key: string) => Vector;
-  /** Takes in a write of a counter, or a transfer. */
+  /** Applies a counter write or a transfer. */
   readonly take: (op: ReplicatedOp) => void;
-  /** A count from before there were many writers: all its rights are the stream's. */
+  /** Seeds a counter on entering active-active mode. The write's stream gets all the rights. */
   readonly open: (key: string, value: number, write: Write) => void;
   readonly copy: () => AccountKey[];
   readonly install: (theirs: AccountKey) => void;
@@ -30,7 +29,6 @@ export type Accounts = {
 type Grid = Record<string, Record<string, number>>;
 type Account = { made: Grid; moved: Grid; used: Record<string, number>; latest: Write | null };
 
-/** No counters. */
 export function createAccounts(): Accounts {
   const accounts = new Map<string, Account>();
 
@@ -98,25 +96,25 @@ export function createAccounts(): Accounts {
   };
 }
 
-/** True for a write that only moves rights from its own stream to others: no client asked for it. */
+/** True for an internal write that only transfers rights to other streams. */
 export function isTransfer({ op, rights }: Pick<ReplicatedOp, "op" | "rights">): boolean {
   return op.f === "increment" && op.by === 0 && rights !== undefined;
 }
 
-/** How much a write takes from a counter. */
+/** How much a write subtracts from a counter. */
 export function usedBy(op: ReplicatedOp["op"]): number {
   if (op.f === "reserve") return op.amount;
   return op.f === "increment" && op.by < 0 ? -op.by : 0;
 }
 
-/** How much a write adds to a counter; null where it is no such write. */
+/** How much a write adds to a counter, or null if it is not an addition. */
 export function addedBy(op: ReplicatedOp["op"]): number | null {
   if (op.f === "increment" && op.by >= 0) return op.by;
   const isCount = op.f === "put" && Number.isSafeInteger(op.value) && (op.value as number) >= 0;
   return isCount ? (op.value as number) : null;
 }
 
-/** An amount in equal whole shares; what is left over goes to the first of the holders by name. */
+/** Splits an amount into equal integer shares. The remainder goes to the first holders by name. */
 export function sharesOf(amount: number, holders: readonly string[]): Record<string, number> {
   const each = Math.floor(amount / holders.length);
   const left = amount - each * holders.length;
@@ -148,7 +146,7 @@ function copyOf(grid: Grid): Grid {
   return Object.fromEntries(Object.entries(grid).map(([stream, to]) => [stream, { ...to }]));
 }
 
-/** The count, as a refusal and a reader see it; null where the key is no bounded counter. */
+/** The visible count, or null if the key is not a bounded counter. */
 export function showBounded(accounts: Accounts, key: string): ShownValue | null {
   if (!accounts.has(key)) return null;
   return { type: "counter", value: accounts.value(key), version: accounts.latest(key)?.opId ?? null };

@@ -13,7 +13,7 @@ import type { Rule, RuleSite } from "./rule";
 
 export type Counters = Rule & Follower;
 
-/** Counters that never fall below zero; every other key it shows as the document of the `crdt` rule does. */
+/** The `bounded` merge rule: counters never go below zero, and all other keys are delegated to the `crdt` rule. */
 export function createCounterRule(site: RuleSite, crdt: () => Rule): Counters {
   const { receipts } = site;
   const accounts = createAccounts();
@@ -25,7 +25,7 @@ export function createCounterRule(site: RuleSite, crdt: () => Rule): Counters {
       const agreed = site.agreed(op.key);
       const counted = planBounded({ accounts, stream: site.stream }, op, holders, () => {
         const { type } = agreed === null ? crdt().show(op.key) : { type: agreed?.value?.type ?? null };
-        // A counter that only the document counts went below zero, and is none here.
+        // A counter that exists only in the Yjs document went below zero, and counts as absent here.
         return type === null || type === "counter";
       });
       if (counted === null)
@@ -65,7 +65,7 @@ export function createCounterRule(site: RuleSite, crdt: () => Rule): Counters {
     },
     changed: touch,
     met(key, a, b, told) {
-      // Where no bounded counter is, it shows what the document shows, and loses what that loses.
+      // Keys other than bounded counters get the same receipts as under `crdt`.
       const own = showBounded(accounts, key) === null ? told : boundedReceipts(key, a, b);
       for (const receipt of own) receipts?.add({ ...receipt, merge: "bounded" });
     },
@@ -78,20 +78,20 @@ export function createCounterRule(site: RuleSite, crdt: () => Rule): Counters {
   };
 }
 
-/** True for a write of a bounded counter: it makes rights to it, or uses some up. */
+/** True if the write creates or spends rights to a bounded counter. */
 function isCounted({ op, rights, uncounted }: ReplicatedOp): boolean {
   return rights !== undefined || (!uncounted && (op.f === "increment" || op.f === "reserve"));
 }
 
-/** What a write would do to a bounded counter: the count after it, and the rights that it makes. */
+/** The count after a write, and the rights it creates. */
 type BoundedPlan = { readonly count: number; readonly rights: Record<string, number> | null };
 
-/** The counters of a site, and the name under which it uses them. */
+/** A site's counters and the stream whose rights it spends. */
 type CounterSite = { readonly accounts: Accounts; readonly stream: string };
 
 /**
- * Plans a write under the `bounded` rule; null where the key is no counter of it and the `crdt` rule has
- * the say. `holders` are the streams that share what is added; `isAbsent` where the key shows no other value.
+ * Plans a write under `bounded`, or returns null to delegate to `crdt`. `holders` are the streams that share new
+ * rights. `isAbsent` is true if the key has no other value.
  */
 function planBounded(
   site: CounterSite,
@@ -122,7 +122,7 @@ function planBounded(
   });
 }
 
-/** An increment by nothing makes no rights; with rights it would be a transfer. */
+/** A zero increment must carry no rights, or it would be read as a transfer. */
 function isEmpty(op: WriteOperation): boolean {
   return op.f === "increment" && op.by === 0;
 }
@@ -130,7 +130,7 @@ function isEmpty(op: WriteOperation): boolean {
 const whyNoDelete =
   "A bounded counter is not deleted: other sites hold rights to it and may be using them at this moment.";
 
-/** What became of two concurrent writes of a key that is a bounded counter: one that is no count is not shown. */
+/** Receipts for two concurrent writes to a bounded counter. A write of any other type loses. */
 function boundedReceipts(key: string, a: KnownWrite, b: KnownWrite): readonly Receipt[] {
   const [counted, others] = [[a, b].filter(isCount), [a, b].filter((each) => !isCount(each))];
   const [first, second] = counted;
@@ -150,7 +150,6 @@ function bothCount(key: string, { opId }: Write): Receipt {
   return { op: opId, key, merge: "bounded", outcome: "merged", by: null, unseen: false, why };
 }
 
-/** The same as a typed value. */
 function typedCount({ count }: BoundedPlan): TypedValue {
   return { type: "counter", value: count };
 }

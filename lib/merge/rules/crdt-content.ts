@@ -10,16 +10,14 @@ import { setOf } from "../typed-value";
 import { createRows, elementName, elementOf, type Row } from "./crdt-guard";
 
 /**
- * How each type of data lies in the Yjs document. What is named alike at two sites is one place, so both
- * may create a key at once (nested types would replace one another):
- *
- * - `register`: a Y.Map for all keys, key → `[op id, value]`;
- * - `counter`, `set`, `record`: a Y.Map each for all keys, in which a key has a row (`crdt-rows`) of, in
- *   this order, slots (`counter-slots`); one entry an (element, adder), so that a remove takes exactly the
- *   adds it had seen and every other add survives it; field → `[op id, value]`;
+ * Layout of the data types in the Yjs document. Only root types are used, so two sites can create a key concurrently
+ * (nested types would overwrite each other).
+ * - `register`: one Y.Map, key → `[op id, value]`.
+ * - `counter`: one Y.Map with a `Row` of PN-counter slots per key.
+ * - `set`: likewise, with an entry per (element, adder), so a remove deletes only the adds it observed.
+ * - `record`: likewise, field → `[op id, value]`.
  * - `text:<key>`: a Y.Text.
- *
- * A delete takes from each what its site had seen there; what it had not seen survives.
+ * A delete removes only what its site had observed.
  */
 export type Content = {
   readonly registers: Y.Map<unknown>;
@@ -31,7 +29,7 @@ export type Content = {
   readonly hasText: (key: string) => boolean;
 };
 
-/** The places of a document. */
+/** Accessors for a document's root types. */
 export function contentIn(doc: Y.Doc): Content {
   return {
     registers: doc.getMap("register"),
@@ -43,10 +41,10 @@ export function contentIn(doc: Y.Doc): Content {
   };
 }
 
-/** Where a key holds several types of data at once (concurrent creation), the first of these is shown. */
+/** Precedence of types when a key was created concurrently with several. */
 const types = dataTypeSchema.options;
 
-/** The value that a key shows; null when it is absent. */
+/** The key's visible value, or null if it is absent. */
 export function readTyped(content: Content, key: string): TypedValue | null {
   for (const type of types) {
     const value = readAs(content, type, key);
@@ -81,7 +79,7 @@ function readAs(content: Content, type: DataType, key: string): TypedValue | nul
   }
 }
 
-/** What an edit of a text must know first: how long the text is, or which other type the key shows. */
+/** The key's visible type and text length, which is all that validating a text edit needs. */
 export function textShape(
   content: Content,
   key: string,
@@ -92,12 +90,12 @@ export function textShape(
   return { shows: units > 0 ? "text" : null, units };
 }
 
-/** The write that a register, or one field of a record, shows now; null where there is none. */
+/** Id of the write visible in a register or record field, or null. */
 export function readAuthor({ registers, record }: Content, key: string, field: string | null): OpId | null {
   return entryOf(field === null ? registers.get(key) : record(key).get(field)).opId;
 }
 
-/** Carries out one write, inside a transaction of `actor`. Positions past a text's end mean its end. */
+/** Applies a write inside a transaction of `actor`. Text positions are clamped to the end. */
 export function perform(content: Content, op: WriteOperation, opId: OpId, actor: number): void {
   switch (op.f) {
     case "put":
@@ -126,7 +124,7 @@ export function perform(content: Content, op: WriteOperation, opId: OpId, actor:
       return;
     case "insert": {
       const text = content.text(op.key);
-      // What an older version cut in the middle of a character may come in with the data.
+      // Data from an older version may contain lone surrogates.
       text.insert(spanIn(text, op.at, 0).from, madeWhole(op.text));
       return;
     }
@@ -141,14 +139,14 @@ export function perform(content: Content, op: WriteOperation, opId: OpId, actor:
   }
 }
 
-/** Whole characters of a text. Where an edit begins and ends at its edges, as most do, nothing is read. */
+/** Expands a range to grapheme boundaries. Avoids reading the text for edits at its ends, the common case. */
 function spanIn(text: Y.Text, at: number, length: number): ReturnType<typeof wholeSpan> {
   const [from, to] = [Math.min(at, text.length), Math.min(at + length, text.length)];
   const isAtEdges = [from, to].every((place) => place === 0 || place === text.length);
   return isAtEdges ? { from, to } : wholeSpan(text.toString(), at, length);
 }
 
-/** From a counter it is taken like a decrement; a register is read and written whole. */
+/** A decrement on a counter, or a read-modify-write on a register. */
 function reserve(
   content: Content,
   { key, amount }: Extract<WriteOperation, { f: "reserve" }>,
@@ -176,14 +174,14 @@ function removeElement(set: Row, canonical: string): void {
   for (const name of set.keys()) if (name.startsWith(start)) set.delete(name);
 }
 
-/** A register or a field as it lies in the document: the write's id and its value. */
+/** Decodes a stored register or field. */
 function entryOf(entry: unknown): { readonly opId: OpId | null; readonly value: Json } {
   const [opId, value]: unknown[] = Array.isArray(entry) ? entry : [];
   if (typeof opId !== "string") return { opId: null, value: null };
   return { opId: opId as OpId, value: value as Json };
 }
 
-/** An element as often as there are actors that added it. */
+/** Includes an element once for each actor that added it. */
 function elementsOf(set: Row): Json[] {
   const elements: Json[] = [];
   for (const name of set.keys()) {
@@ -219,14 +217,13 @@ type Slots = {
 };
 
 /**
- * A PN-counter (Shapiro et al., 2011) with a reset of what was seen. Each actor owns two slots, `+actor`
- * and `-actor`, that only grow; the value is their sum. A reset by another actor leaves `actor|slot` = the
- * total it saw, so increments that it had not seen survive it exactly. Totals only grow, so the slot of
- * the one actor that writes it never has two concurrent values.
+ * A PN-counter (Shapiro et al., 2011) with observed reset. Each actor owns two grow-only slots, `+actor` and
+ * `-actor`, and the value is their signed sum. A reset stores the total it observed under `actor|slot`, so concurrent
+ * increments survive exactly. Each slot has one writer and so never conflicts.
  */
 function incrementSlot(slots: Slots, actor: number, by: number): void {
   if (by === 0 && sumSlots(slots) === null) {
-    // A count of nothing is there all the same, also where the totals were reset: one up and one down.
+    // A zero increment must still create the counter, even after a reset, so add and subtract one.
     incrementSlot(slots, actor, 1);
     incrementSlot(slots, actor, -1);
     return;
@@ -235,7 +232,7 @@ function incrementSlot(slots: Slots, actor: number, by: number): void {
   slots.set(name, totalOf(slots, name) + (by < 0 ? -by : by));
 }
 
-/** Forgets every increment seen here. */
+/** Cancels every increment observed at this site. */
 function resetSlots(slots: Slots, actor: number): void {
   for (const name of [...slots.keys()].filter(isSlot)) {
     const total = totalOf(slots, name);
@@ -260,7 +257,7 @@ function isSlot(name: string): boolean {
   return name.startsWith("+") || name.startsWith("-");
 }
 
-/** The greatest total that anybody reset; below every total where nobody did. */
+/** The highest total observed by any reset of the slot, or -1 if it was never reset. */
 function clearedOf(slots: Slots, name: string): number {
   let cleared = -1;
   for (const reset of slots.keys()) {

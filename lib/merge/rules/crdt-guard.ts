@@ -4,7 +4,7 @@ import type { Json } from "../../kernel/json";
 import { err, ok, type Result } from "../../kernel/result";
 import { isJson } from "../../protocol/operation";
 
-/** What one key has in a Y.Map that many keys share. */
+/** One key's entries in a Y.Map shared by many keys. */
 export type Row = {
   readonly get: (name: string) => unknown;
   readonly set: (name: string, value: unknown) => void;
@@ -13,12 +13,12 @@ export type Row = {
   readonly keys: () => readonly string[];
 };
 
-/** No JSON has it unescaped, so it ends the key in an entry's name. */
+/** Ends the key within an entry name. It never appears unescaped in JSON. */
 const separator = "\u0000";
 
 /**
- * The rows of a Y.Map, by key. A container for each key would be a root type for each key, among which
- * Yjs looks one by one for the name of the one that an entry belongs to: a copy would take keys² steps.
+ * Indexes a Y.Map by key. A root type per key would make snapshots quadratic, because Yjs finds a root type's name by
+ * linear search.
  */
 export function createRows(map: Y.Map<unknown>): (key: string) => Row {
   const names = new Map<string, Set<string>>();
@@ -46,7 +46,7 @@ export function createRows(map: Y.Map<unknown>): (key: string) => Row {
     };
   }
 
-  /** A key is looked at several times in a row. */
+  /** One-entry cache: a key is usually accessed several times in succession. */
   let last = { key: "", row: rowOf("") };
   return (key) => {
     if (last.key !== key) last = { key, row: rowOf(key) };
@@ -54,25 +54,24 @@ export function createRows(map: Y.Map<unknown>): (key: string) => Row {
   };
 }
 
-/** The row of an entry and its name there; null for a name that is not one of ours. */
+/** Splits an entry name into row and name. Null if it is malformed. */
 export function placeOf(entry: string): { readonly row: string; readonly name: string } | null {
   const end = entry.indexOf(separator);
   return end > 0 ? { row: entry.slice(0, end), name: entry.slice(end + 1) } : null;
 }
 
-/** Why a Yjs update was not let into the document; counted, never thrown. */
+/** Why a Yjs update was rejected. Counted, never thrown. */
 export type UpdateRefusal = "UPDATE_UNREADABLE" | "UPDATE_FORGED" | "UPDATE_OUT_OF_TURN" | "UPDATE_FOREIGN";
 
-/** For each Yjs client in an update: the clock it starts from and the one it ends before. */
+/** The half-open clock range of each Yjs client in an update. */
 type UpdateSpan = ReadonlyMap<number, { readonly from: number; readonly to: number }>;
 
-/** Honest values nest at most 32 deep, in an entry that names its write. */
+/** Valid values nest at most 32 deep, plus one level for the `[op id, value]` wrapper. */
 const depthMax = 33;
 
 /**
- * Reads an update without touching any document and admits only what our own containers write: plain
- * JSON, text and deletions in the places that `crdt-content` names. So nothing that the document
- * holds can make a later read throw or recurse without end.
+ * Validates an update without applying it. Only plain JSON, text and deletions within the `Content` layout are
+ * allowed, so that later reads cannot throw or recurse without bound.
  */
 export function inspectUpdate(update: Uint8Array): Result<UpdateSpan, UpdateRefusal> {
   const span = new Map<number, { from: number; to: number }>();
@@ -103,7 +102,7 @@ function isOurContent(content: Item["content"]): boolean {
   return content instanceof ContentString || content instanceof ContentDeleted;
 }
 
-/** An item that has a neighbour leaves its place out: it is where the neighbour, checked before, is. */
+/** An item with a neighbour omits its parent and inherits the neighbour's, which was already validated. */
 function isOurPlace(parent: unknown, name: string | null): boolean {
   if (parent === null) return true;
   if (typeof parent !== "string") return false;
@@ -120,7 +119,7 @@ export function elementName(canonical: string, actor: number | ""): string {
   return `${canonical}${separator}${actor}`;
 }
 
-/** The element that a set's entry stands for; undefined when the name is not one of ours. */
+/** Parses the element from a set entry's name. Undefined if the name is malformed. */
 export function elementOf(name: string): Json | undefined {
   const end = name.indexOf(separator);
   try {

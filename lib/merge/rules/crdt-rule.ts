@@ -14,21 +14,21 @@ import { streamOf } from "../write";
 import { type Crdt, createCrdt } from "./crdt";
 import { absentFrom, type Planned, type Rule, type RuleSite, type WantedWrite } from "./rule";
 
-/** Whoever shows what the document shows, where it has nothing of its own to say. */
+/** Callbacks for a rule that delegates some keys to the Yjs document. */
 export type Follower = {
   readonly changed: (key: string) => void;
-  /** Two concurrent writes met in the document, and this is what became of them there. */
+  /** Reports two concurrent writes and their receipts under `crdt`. */
   readonly met: (key: string, a: KnownWrite, b: KnownWrite, receipts: readonly Receipt[]) => void;
 };
 
-/** Keeps the effect of every write, in one Yjs document. */
+/** The `crdt` merge rule, backed by one Yjs document. */
 export function createCrdtRule(site: RuleSite, follower: Follower): Rule {
   const { receipts } = site;
   const crdt = createCrdt();
-  /** Of the writes that are in the document. */
+  /** Covers only writes applied to the document. */
   const frontier = createFrontier();
 
-  /** The plan of the write under way, for which the follower asks as well. */
+  /** Caches the current write's plan, which the `bounded` rule also requests. */
   let latest: { readonly wanted: WantedWrite; readonly result: Planned } | null = null;
 
   function touch(key: string): void {
@@ -40,7 +40,7 @@ export function createCrdtRule(site: RuleSite, follower: Follower): Rule {
     for (const key of site.apart()) touch(key);
   }
 
-  /** Notes a write whose effect is in the document. */
+  /** Records a write applied to the document and issues receipts for its conflicts. */
   function note(key: string, known: KnownWrite): void {
     touch(key);
     const others = frontier.add(key, known);
@@ -52,13 +52,16 @@ export function createCrdtRule(site: RuleSite, follower: Follower): Rule {
     }
   }
 
-  /** A text may be longer where it is not written whole. A full document takes deletes, which make it no larger. */
+  /**
+   * Replans a rejected write, since a Y.Text may grow longer than a whole value. A full document still accepts
+   * deletes, which do not grow it.
+   */
   function planned(op: WriteOperation, same: Planned | null): Planned {
     if (op.f !== "delete" && crdt.isFull()) return err({ error: "DOCUMENT_FULL", why: whyFull });
     return same?.ok ? same : crdt.plan(op);
   }
 
-  /** A register names the write it shows; of a merged value, the latest write that is in it. */
+  /** The visible write for a register, or the latest write for a merged value. */
   const version = (key: string) => crdt.author(key, null) ?? frontier.latest(key)?.opId ?? null;
 
   return {
@@ -72,8 +75,8 @@ export function createCrdtRule(site: RuleSite, follower: Follower): Rule {
     },
     admit({ update, actor, origin, seq, shadow, op }, seen) {
       const wasWaiting = crdt.isWaiting();
-      // Of its own stream all is here that came before it. What this site wrote itself, before it was
-      // restarted, must be in the document before it writes there again.
+      // Earlier writes of the same stream have all arrived. This site's own writes, replayed after a restart, cannot
+      // be deferred: they must be in the document before it writes again.
       const isOurs = actor === site.actor;
       const isComplete = !isOurs && covers({ ...seen, [streamOf(origin, actor)]: seq }, shadow);
       const refusal = crdt.merge(update, { actor, key: op.key, isComplete });
@@ -87,7 +90,7 @@ export function createCrdtRule(site: RuleSite, follower: Follower): Rule {
       if (!isGone) note(key, { write, op });
     },
     show(key) {
-      // A key that was apart and forgotten may have been agreed on anew since it was touched.
+      // A split key may have been purged and recreated as an agreed key since it was touched.
       if (site.agreed(key)) return nothing;
       const { type, value } = crdt.typed(key) ?? nothing;
       return { type, value, version: version(key) };
@@ -95,11 +98,11 @@ export function createCrdtRule(site: RuleSite, follower: Follower): Rule {
     version,
     versionOfField: ({ key, field }) => crdt.author(key, field),
     isPlain: () => !crdt.isWaiting(),
-    // Yjs remembers a deletion that the other rules have forgotten, and would not show a value that came back.
+    // Yjs retains deletions that other rules have purged, so it would not show a resurrected value.
     mayAgree: (key, value) => value === undefined || canonicalJson(crdt.typed(key)) === canonicalJson(value),
     alsoRefuses: ", or its document was full,",
     holds: (key) => frontier.latest(key) !== null || crdt.typed(key) !== null,
-    // Yjs remembers for itself what was deleted; what is forgotten is who wrote it.
+    // Yjs keeps its own delete set. Only the write metadata is purged.
     grave: (key) => (crdt.typed(key) === null && !crdt.isWaiting() ? frontier.heads(key) : null),
     bury(key) {
       frontier.bury(key);
@@ -139,17 +142,17 @@ const nothing: ShownValue = { value: null, type: null, version: null };
 
 const whyFull = `The document of the rule crdt remembers all that was overwritten, ${limits.documentItems} pieces by now, and takes no more: another mode, or a reset, begins a new one.`;
 
-/** The one place that a write fills whole: a register or one field of a record. Others add to what is there. */
+/** The register or record field that a write overwrites. Null for other operations. */
 type Cell = { readonly type: DataType; readonly field: string | null } | null;
 
 function cellOf(op: WriteOperation | null, shows: DataType | null): Cell {
-  // A write that came in a copy: if the key shows a register, that is what it wrote.
+  // Snapshots omit the operation, so infer it from the key's type.
   if (op === null) return shows === "register" ? { type: "register", field: null } : null;
   if (op.f === "put" || op.f === "cas") return { type: "register", field: null };
   return op.f === "patch" ? { type: "record", field: op.field } : null;
 }
 
-/** What the `crdt` rule did with two concurrent writes of a key, both in the document already. */
+/** Receipts for two concurrent writes to a key, both already applied. */
 function crdtReceipts(crdt: Crdt, key: string, a: KnownWrite, b: KnownWrite): readonly Receipt[] {
   const shows = crdt.typed(key)?.type ?? null;
   const hidden = [a, b].find(({ op }) => isHidden(op, shows));
@@ -174,7 +177,7 @@ function isHidden(op: WriteOperation | null, shows: DataType | null): boolean {
   return type !== null && shows !== null && type !== shows;
 }
 
-/** Two sites made the key at once with different types of data; every site shows the same one of them. */
+/** Receipts for a key created concurrently with different types. Every site picks the same type. */
 function hiddenBehind(key: string, loser: Write, winner: Write, shows: DataType | null): readonly Receipt[] {
   const why = `A concurrent write, ${winner.opId}, made the key a ${shows}, and that type wins.`;
   return [

@@ -18,56 +18,54 @@ import {
 import { inspectUpdate, type UpdateRefusal } from "./crdt-guard";
 
 /**
- * The `crdt` rule: one Yjs document. Concurrent operations all keep their effect, except that a register
- * (or one field of a record) holds one value at a time: of two concurrent puts Yjs keeps the one of the
- * higher client id, which is not the later one.
+ * Wraps the Yjs document behind the `crdt` rule. Concurrent operations all take effect, except on a register or
+ * record field, where the put with the higher client id wins regardless of time.
  */
 export type Crdt = {
-  /** What a write of this site would make of the key's value, or why it is refused. */
+  /** The value a local write would produce, or why it is rejected. */
   readonly plan: (op: WriteOperation) => Result<TypedValue | null, Refusal>;
-  /** True once a write more would be too many: what was overwritten is never forgotten. */
+  /** True at the item limit. Yjs never discards overwritten items. */
   readonly isFull: () => boolean;
   readonly typed: (key: string) => TypedValue | null;
-  /** The write that a register, or one field of a record, shows now; null where there is none. */
+  /** Id of the write visible in a register or record field, or null. */
   readonly author: (key: string, field: string | null) => OpId | null;
-  /** Carries out writes of this site as `actor`; gives the base64 update, empty if nothing changed. */
+  /** Applies a local write as `actor`. Returns the base64 update, empty if nothing changed. */
   readonly write: (op: WriteOperation, opId: OpId, actor: number) => string;
   /**
-   * Lets the update of a write that another site made of a key in; null when it was. `isComplete` where all
-   * that happened before it is here: then it may lie by until somebody looks at the key.
+   * Merges a remote write's update and returns null on success. With `isComplete`, applying it may be deferred until
+   * the key is read.
    */
   readonly merge: (update: string, from: Author) => UpdateRefusal | null;
-  /** True while the document waits for items that others build on: the next update may change any key. */
+  /** True while Yjs has items with missing dependencies. The next update may then change any key. */
   readonly isWaiting: () => boolean;
-  /** Writes a whole value into an absent key: how data enters from a one-writer mode. */
+  /** Writes a value to an absent key when data is carried over from primary-replica mode. */
   readonly seed: (key: string, value: TypedValue, opId: OpId, actor: number) => void;
-  /** The whole document as a base64 update, and its inverse, which merges. */
+  /** Encodes the whole document as a base64 update, which `install` merges. */
   readonly copy: () => string;
   readonly install: (copy: string) => UpdateRefusal | null;
 };
 
-/** Whose write an update is of, of which key, and whether all that it may build on is here. */
+/** An update's actor and key, and whether all its causal dependencies have arrived. */
 type Author = { readonly actor: number; readonly key: string; readonly isComplete: boolean };
 
-/** Updates that lie by at once: one transaction for all of them costs a fraction of one each. */
+/** Updates are batched because one transaction for all is much cheaper than one each. */
 const lyingByAtMost = 100;
 
 /**
- * The client id while nobody writes. Yjs gives itself a new random id when an update from elsewhere
- * carries its own; as ours is set only during a write of this site, that cannot happen.
+ * The client id between writes. Yjs picks a new random id if a remote update carries its own, so the real id is set
+ * only during a local write.
  */
 const nobody = 0;
 
-/** An empty document. */
 export function createCrdt(): Crdt {
-  // Nobody asks for its id, which Yjs would make of 32 random numbers.
+  // The guid is unused, and Yjs would draw 32 random numbers to generate one.
   const doc = new Y.Doc({ guid: "" });
   const content = contentIn(doc);
   doc.clientID = nobody;
-  /** Up to where each actor's items have arrived: they come in order, each once. */
+  /** The next expected Yjs clock of each actor. Items arrive in order, exactly once. */
   const clocks = new Map<number, number>();
 
-  /** Admitted, and not in the document yet. */
+  /** Validated but not yet applied. */
   const lyingBy = { updates: [] as Uint8Array[], keys: new Set<string>() };
 
   function isWaiting(): boolean {
@@ -80,7 +78,7 @@ export function createCrdt(): Crdt {
     return items >= limits.documentItems;
   }
 
-  /** An update that cannot be carried out has no effect. */
+  /** Returns false if Yjs cannot apply the update. */
   function take(update: Uint8Array): boolean {
     try {
       Y.applyUpdate(doc, update);
@@ -90,7 +88,6 @@ export function createCrdt(): Crdt {
     }
   }
 
-  /** Brings the document up to date. */
   function catchUp(): void {
     if (lyingBy.updates.length === 0) return;
     doc.transact(() => {
@@ -100,13 +97,13 @@ export function createCrdt(): Crdt {
     lyingBy.keys.clear();
   }
 
-  /** What there is, up to date as far as one key goes. */
+  /** The content, after applying deferred updates if any affects `key`. */
   function contentOf(key: string): Content {
     if (lyingBy.keys.has(key)) catchUp();
     return content;
   }
 
-  /** Runs one transaction as `actor` and gives its update. */
+  /** Runs a transaction as `actor` and returns its update. */
   function transact(actor: number, change: () => void): Uint8Array {
     let made: Uint8Array = new Uint8Array();
     const keep = (update: Uint8Array) => {
@@ -120,7 +117,7 @@ export function createCrdt(): Crdt {
     return made;
   }
 
-  /** `from` null: the items may be anybody's. */
+  /** `from` is null for a snapshot, which may contain items from any actor. */
   function admit(text: string, from: Author | null): UpdateRefusal | null {
     const update = decodeBase64(text);
     if (update === null) return "UPDATE_UNREADABLE";

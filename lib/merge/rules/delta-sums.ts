@@ -1,10 +1,10 @@
 import type { SumKey, Write } from "../../protocol/site/merge-copy";
 import type { Vector } from "../../protocol/vector";
 
-/** What the changes of each number of a key add up to: by field, "" for a whole value. */
+/** A key's summed deltas by field, with "" for the whole value. */
 export type Sums = (key: string) => Vector;
 
-/** The changes that each stream made, added up: whoever has heard the same writes has the same sums. */
+/** Per-stream totals for `sum` rules. Sites that have received the same writes have the same sums. */
 export type DeltaSums = {
   readonly of: Sums;
   readonly has: (key: string) => boolean;
@@ -13,7 +13,6 @@ export type DeltaSums = {
   readonly install: (theirs: SumKey) => void;
 };
 
-/** Nothing added up yet. */
 export function createDeltaSums(): DeltaSums {
   const keys = new Map<string, Map<string, SumKey["streams"][string]>>();
 

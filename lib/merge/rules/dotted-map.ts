@@ -5,10 +5,10 @@ import type { TypedValue } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
 import { comparePlaces, type Knowledge, type Mark } from "../write";
 
-/** What one write left at a key; a null value is a deletion. */
+/** One write's value for a key. A null value is a tombstone. */
 export type Sibling = { readonly value: TypedValue | null; readonly write: Write };
 
-/** What a write met: the values that its writer had read and so replaced, and those it stands beside. */
+/** The siblings that a write replaced, and those that remain beside it. */
 export type Landing = { readonly replaced: readonly Sibling[]; readonly beside: readonly Sibling[] };
 
 /**
@@ -17,25 +17,24 @@ export type Landing = { readonly replaced: readonly Sibling[]; readonly beside: 
  * count a stream's writes and not one key's, so each value keeps its number instead of its place.
  */
 export type DottedMap = {
-  /** The values that nobody has replaced, deletions among them, in the order of their dots. */
+  /** Current siblings, including tombstones, in dot order. */
   readonly get: (key: string) => readonly Sibling[];
-  /** What a reader of the key has read: everything that is or was here. */
+  /** The causal context for a read, covering current and replaced values. */
   readonly context: (key: string) => Vector;
-  /** Takes a write in. Writes of one stream come in order; `context` is what its writer had read. */
+  /** Applies a write. Each stream's writes arrive in order. `context` is what the writer had read. */
   readonly take: (key: string, sibling: Sibling, context: Vector) => Landing;
   readonly copy: () => DottedKey[];
-  /** Merges one key of another site's map. What either side knows of and does not hold is gone. */
+  /** Merges one key from another site. A value that either side has seen but no longer stores is dropped. */
   readonly install: (theirs: DottedKey, knowledge: Knowledge | null) => void;
-  /** The deletions of a key of which nothing else is left; null where a value is, or nothing is held of it. */
+  /** The key's tombstones, or null if it is unknown or has a live value. `bury` purges them. */
   readonly grave: (key: string) => readonly Mark[] | null;
   readonly bury: (key: string) => void;
   readonly keys: () => Iterable<string>;
 };
 
-/** Both are replaced, never changed: others hold them. */
+/** Callers retain references, so both fields are replaced rather than mutated. */
 type Cell = { covered: Vector; live: readonly Sibling[] };
 
-/** An empty map. */
 export function createDottedMap(): DottedMap {
   const cells = new Map<string, Cell>();
 
@@ -51,7 +50,7 @@ export function createDottedMap(): DottedMap {
     take(key, sibling, context) {
       const cell = cellOf(key);
       const { write } = sibling;
-      // A write that had read this one may have come first, from another stream.
+      // A write that supersedes this one may have arrived first, on another stream.
       const isReplaced = reaches(cell.covered, write);
       const replaced = cell.live.filter((each) => reaches(context, each.write));
       const beside =
@@ -83,18 +82,17 @@ export function createDottedMap(): DottedMap {
   };
 }
 
-/** True when whoever has read as far as `read` has read this write. */
 function reaches(read: Vector, { stream, seq }: Write): boolean {
   return (read[stream] ?? -1) >= seq;
 }
 
-/** Any write of many-writer times replaces what the key held before them. */
+/** Any active-active write replaces the key's seeded value. */
 function settle(cell: Cell, live: readonly Sibling[]): void {
   const areReplaced = !live.every(isNew) && Object.values(cell.covered).some((n) => n > 0);
   cell.live = areReplaced ? live.filter(isNew) : live;
 }
 
-/** False for what was there before there were many writers. */
+/** False for values seeded on entering active-active mode. */
 function isNew({ write }: Sibling): boolean {
   return write.seq > 0;
 }

@@ -1,7 +1,7 @@
 import type { Cluster } from "../../protocol/cluster";
 import type { DataType } from "../../protocol/site/replicated-op";
 
-/** What becomes of two writes of one key that had not seen each other. */
+/** The outcome of two concurrent writes to one key. */
 export type Settlement = "both count" | "one is kept" | "side by side" | "one is shown" | "one is refused";
 
 const whole = (meeting: Settlement): Record<DataType, Settlement> => ({
@@ -13,16 +13,16 @@ const whole = (meeting: Settlement): Record<DataType, Settlement> => ({
 });
 const merged = { ...whole("both count"), register: "one is kept" } as const;
 
-/** A merge rule in words, and what it makes of two writes that had not seen each other. */
+/** User-facing description of a merge rule and its conflict outcomes. */
 type RuleFacts = {
   readonly name: string;
   /** What it does, in one sentence. */
   readonly how: string;
-  /** The same for a class, in a few words without a capital: "last-write-wins". */
+  /** Short name for use within a sentence, such as "last-write-wins". */
   readonly plainly: string;
   /**
-   * By type of data (SPEC.md, M6, M7, M20, M23, M30, M41, M50 and M70). Only a CRDT can hold the four types that have
-   * parts; each other rule holds their value whole, as if it were a register.
+   * Conflict outcome by data type (SPEC.md, M6, M7, M20, M23, M30, M41, M50 and M70). Only a CRDT stores the four
+   * composite types by part. Other rules store them whole, like a register.
    */
   readonly meetings: Readonly<Record<DataType, Settlement>>;
 };
@@ -56,7 +56,7 @@ export const ruleFacts: Readonly<Record<Cluster["merge"], RuleFacts>> = {
     name: "Application rules",
     how: "The application's rules merge concurrent values by key or by field. Any other conflict is resolved manually.",
     plainly: "application rules",
-    // As long as no rule of the application says more: equal fields and fields of one side need none.
+    // Defaults when no application rule matches. Equal fields, and fields on one side only, merge without one.
     meetings: { ...whole("side by side"), record: "both count" },
   },
   "revision-tree": {

@@ -21,7 +21,7 @@ import {
 
 type LwwRule = "lww" | "lww-hlc";
 
-/** Last write wins: `lww` by the wall clock and what a vendor puts beside it, `lww-hlc` by the hybrid logical clock. */
+/** Last-write-wins. `lww` orders by wall clock and vendor-specific criteria, `lww-hlc` by hybrid logical clock. */
 export function createLwwRule(site: RuleSite, rule: LwwRule): Rule {
   const { lwwAxis, receipts } = site;
   const { order } = lwwAxis;
@@ -36,7 +36,7 @@ export function createLwwRule(site: RuleSite, rule: LwwRule): Rule {
       for (const meeting of meetings) noteMeeting(receipts, { merge: rule, key, order }, meeting);
   }
 
-  /** A whole value, or one field's where fields are stamped one by one. */
+  /** The whole value, or one field if timestamps are per field. */
   function candidateOf(op: ReplicatedOp, write: Write): Candidate {
     const field = fieldOf(lwwAxis, op.op);
     if (op.op.f === "patch" && field !== null)
@@ -112,23 +112,23 @@ function copiesOf(
   };
 }
 
-/** A value that comes without the operation that made it. */
+/** A candidate whose operation is unknown. */
 function candidateFrom({ value, write, field }: Omit<StampedKey, "key">): Candidate {
   return { value, write, builds: false, field: field ?? null };
 }
 
-/** The field that a write is about by itself; null where it is about the whole key. */
+/** The field that a write timestamps, or null for the whole key. */
 function fieldOf({ unit }: StampedBy, op: WriteOperation): string | null {
   return unit === "field" && op.f === "patch" ? op.field : null;
 }
 
 /**
- * How many updates are behind a write, where that decides. Under `cosmos` and `pgactive` they are the lives of an
- * item: a put of what its site knows as deleted begins a new one.
+ * A write's update count, for orders that compare it. Under `cosmos` and `pgactive` it counts the item's lifetimes
+ * instead: writing a deleted key starts a new one.
  */
 function editsBehind({ agreed, lwwAxis }: RuleSite, map: StampedMap, op: WriteOperation): number {
   const { order } = lwwAxis;
-  // A life is the whole item's, whichever of its fields began it.
+  // A lifetime belongs to the whole item, whichever field started it.
   const countsLives = order === "cosmos" || order === "pgactive";
   const field = countsLives ? null : fieldOf(lwwAxis, op);
   const held = agreed(op.key);
@@ -139,19 +139,21 @@ function editsBehind({ agreed, lwwAxis }: RuleSite, map: StampedMap, op: WriteOp
   return isReborn ? before + 1 : before;
 }
 
-/** More updates than any object ever has. A deletion counts as the last of them: no change elsewhere undoes it. */
+/**
+ * Exceeds any real update count. A delete takes the highest count of its lifetime, so it beats all concurrent
+ * updates.
+ */
 const updatesOfLife = 2 ** 24;
 function lastOfLife(edits: number): number {
   return (Math.floor(edits / updatesOfLife) + 1) * updatesOfLife - 1;
 }
 
-/** Where two writes met, and by whose order. */
 type Under = { readonly merge: LwwRule; readonly key: string; readonly order: LwwOrder };
 
 /**
- * Notes what a last-write-wins rule did when two writes of one key met: nothing when the winner had seen
- * the loser, for then somebody meant to overwrite it. Whatever else was in the loser's value went with
- * it, and what was taken for lost and is in the winner's value is not.
+ * Issues receipts for a last-write-wins conflict, unless the winner had seen the loser (a deliberate overwrite).
+ * Writes folded into the losing value are lost with it. Writes marked as lost that are part of the winning value are
+ * marked as kept.
  */
 function noteMeeting(receipts: Receipts, { merge, key, order }: Under, { winner, loser }: Contest): void {
   const { write } = winner;

@@ -8,7 +8,7 @@ type WholeRule = "lww" | "lww-hlc" | (typeof wholeRules)[number];
 type Left = Result<TypedValue | null, Refusal>;
 type Packed = Pick<ReplicatedOp, "lww" | "lwwHlc" | "whole">;
 
-/** The part of a write that carries whole values: nothing where the operation says its own result. */
+/** The resulting values that a replicated write must carry. Empty if the operation alone determines the result. */
 export function packValues(op: ReplicatedOp["op"], under: (rule: WholeRule) => Left): Packed {
   if (statedBy(op) !== undefined) return {};
   const [lww, hlc] = [under("lww"), under("lww-hlc")];
@@ -23,7 +23,7 @@ export function packValues(op: ReplicatedOp["op"], under: (rule: WholeRule) => L
   };
 }
 
-/** Most values are numbers or texts, which are compared without writing them out. */
+/** Compares primitives, the common case, without serialising them. */
 function differs(plan: Left, from: Left): boolean {
   if (!plan.ok || !from.ok) return plan.ok;
   const [a, b] = [plan.value, from.value];
@@ -32,7 +32,7 @@ function differs(plan: Left, from: Left): boolean {
   return a?.value !== b?.value && canonicalJson(a?.value) !== canonicalJson(b?.value);
 }
 
-/** The whole value a write leaves under a rule; null is a deletion. */
+/** The value a write produces under a rule. Null is a delete. */
 export function valueUnder(rule: WholeRule, op: ReplicatedOp): TypedValue | null {
   const stated = statedBy(op.op);
   if (stated !== undefined) return stated;
@@ -40,7 +40,7 @@ export function valueUnder(rule: WholeRule, op: ReplicatedOp): TypedValue | null
   return (own === undefined ? op.lww : own) ?? null;
 }
 
-/** True for a write that works on the value it finds; the others replace it whatever it is. */
+/** True for a read-modify-write operation, false for one that replaces the value. */
 export function buildsOnValue(op: ReplicatedOp["op"]): boolean {
   return statedBy(op) === undefined;
 }

@@ -16,27 +16,28 @@ type Criterion =
   | "smaller-site";
 
 /**
- * How the vendors order two writes of one key, each by its first difference. What they have and the lab
- * has not (expiry, flags) is left out; a last tie goes to the greater stream, then to its later write.
+ * Each vendor's criteria for ordering two writes, compared lexicographically. Features the lab lacks (expiry, flags)
+ * are omitted. Remaining ties go to the greater stream, then to its later write.
  */
 export const lwwOrders: Readonly<Record<LwwOrder, readonly Criterion[]>> = {
-  // DynamoDB global tables; the tie is ours, since theirs is not public.
+  // DynamoDB global tables. The tie-break is our own, since theirs is undocumented.
   time: ["time", "greater-site"],
-  // `Cells.java`: the stamp, then a deletion, then the greater value.
+  // `Cells.java`: timestamp, then tombstone, then the greater value.
   cassandra: ["time", "tombstone", "value"],
-  // A deletion beats whatever was written in the same life of the item; a new life begins with a put that has seen it.
-  // Causality is tracked, so only concurrent writes conflict: the hybrid clock puts each after all that it has seen.
+  // A delete beats any write in the same lifetime of the item; a put that has seen it starts a new lifetime. Only
+  // concurrent writes conflict, which the hybrid clock models by respecting causality.
   cosmos: ["edits", "tombstone", "hybrid-time", "greater-site"],
-  // `pgactive_apply.c`: a deletion is always applied, and an update of a row that is gone is dropped. Else the commit times decide.
+  // `pgactive_apply.c`: a delete always applies, and an update to a deleted row is dropped. Otherwise commit times
+  // decide.
   pgactive: ["edits", "tombstone", "time", "smaller-site"],
   redis: ["time", "smaller-site"],
-  // XDCR by sequence number: the more updates, then CAS, which is a clock.
+  // XDCR by sequence number: update count, then CAS, which is a timestamp.
   couchbase: ["edits", "time", "greater-site"],
   // Version, time in whole seconds, originating server. A deletion counts as an object's last version.
   "active-directory": ["edits", "second", "greater-site"],
 };
 
-/** Last write wins by the wall clock of the origin, and what a vendor puts before or after that. */
+/** The comparator for a vendor's last-write-wins order. */
 export function compareLww(order: LwwOrder): Compare {
   const criteria = lwwOrders[order];
   return (a, b) => {
@@ -48,7 +49,7 @@ export function compareLww(order: LwwOrder): Compare {
   };
 }
 
-/** The criterion that decides between two values, in words for people. */
+/** User-facing description of the deciding criterion. */
 export function whyWins(order: LwwOrder, winner: Side, loser: Side): string {
   const decisive = lwwOrders[order].find((criterion) => compareBy(criterion, winner, loser) !== 0);
   if (decisive === "edits" && order === "active-directory" && winner.value === null) return words.tombstone;

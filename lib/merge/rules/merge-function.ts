@@ -4,12 +4,12 @@ import { limits } from "../../protocol/limits";
 import type { DataType, TypedValue } from "../../protocol/site/replicated-op";
 import { setOf } from "../typed-value";
 
-/** Why a function made no value, in words for whoever wrote it. */
+/** Why a merge function failed, worded for its author. */
 export type Fault = { readonly why: string; readonly line: number | null };
-/** What a function makes of a key: a value, an absent key (null), or none, and why. */
+/** The merged value (null for an absent key) or an error. */
 export type Merged = Result<TypedValue | null, Fault>;
 
-/** Calls the function `merge` of a program's text; `lib/sandbox` does, and the same arguments give the same result. */
+/** Deterministically calls the `merge` function in a program's source. Implemented by the sandbox. */
 export type CallMerge = (
   program: string,
   args: readonly Json[],
@@ -17,8 +17,8 @@ export type CallMerge = (
 ) => Result<Json, Fault>;
 
 /**
- * There is one for the whole process, as there is one `JSON`. It takes a moment to open, which no rule can wait for:
- * whoever runs a cluster with functions opens it first.
+ * Process-wide singleton. The sandbox loads asynchronously and rules cannot wait, so a host must provide it before
+ * running a cluster with merge functions.
  */
 let callMerge: CallMerge | null = null;
 
@@ -31,12 +31,11 @@ export function hasMergeCalls(): boolean {
 
 const empty: Readonly<Record<DataType, Json>> = { register: null, counter: 0, set: [], record: {}, text: "" };
 
-/** What the function gets, in plain values. */
 export type MergeArguments = readonly [a: Json, b: Json, before: Json];
 
 /**
- * Merges two versions of a key; `before` is what both had behind them. An absent one is an empty one of its kind.
- * `tell` hears of the call.
+ * Three-way merge of two versions with common ancestor `before`. An absent value is passed as the empty value of its
+ * type. `onCall` observes the call.
  */
 export function mergeTwo(
   program: string,
@@ -44,7 +43,7 @@ export function mergeTwo(
   before: TypedValue | null,
   tell?: (args: MergeArguments, result: Merged, output: readonly string[]) => void,
 ): Merged {
-  // Nothing before, and nothing on one side: whoever has forgotten a deletion comes to the same as who has not.
+  // With no ancestor and one side absent, take the other side, so that purging a tombstone cannot change the result.
   if (before === null && (a === null || b === null)) return ok(a ?? b);
   const type = (a ?? b)?.type;
   if (type === undefined) return ok(null);

@@ -18,7 +18,7 @@ import {
 import { absentFrom, type Rule, type RuleSite } from "./rule";
 import { besideOf, type Context, presentIn } from "./siblings";
 
-/** What a key shows: the winner alone; the values of the other branches are its conflicts. */
+/** The winning revision's value, with the other branches as conflicts. */
 function showTree(leaves: readonly Leaf[]): ShownValue {
   const [winner] = leaves;
   if (winner === undefined) return { value: null, type: null, version: null };
@@ -34,14 +34,13 @@ function showTree(leaves: readonly Leaf[]): ShownValue {
   };
 }
 
-/** More branches than this on one key refuse a further edit of it. */
+/** A key with this many branches rejects further edits. */
 const leavesMost = 100;
 
 /**
- * What an edit makes of the winner. A session that has read or written the key and does not know the
- * present winner is refused, as a document update conflict (CouchDB's 409); one that knows nothing of
- * the key edits the winner, like a client that asks for the revision first. `alike` is what all rules
- * make of the key where they agree on it.
+ * Plans an edit of the winning revision. A session whose context misses the current winner gets an update conflict
+ * (CouchDB's 409). A session with no context edits the winner, like a client that fetches the revision first.
+ * `agreedResult` is the shared result for an agreed key.
  */
 function planRevision(
   leaves: readonly Leaf[],
@@ -52,7 +51,7 @@ function planRevision(
   const [winner] = leaves;
   const replaces = op.f === "put" || op.f === "delete";
   if (winner !== undefined && replaces && known !== null && known !== "held") {
-    // What was there before there were many writers counts as read by everybody.
+    // Seeded data (`seq` 0) counts as read by every session.
     const hasRead = equals(leaves).some(({ write: { stream, seq } }) => seq <= (known[stream] ?? 0));
     if (!hasRead) {
       const why = `"${op.key}" is at revision ${nameOf(winner)}, which this session has not read: read it and write again.`;
@@ -66,19 +65,19 @@ function planRevision(
   return alike ?? applyWrite(winner?.value ?? null, op);
 }
 
-/** The revision that a write makes: of the winner, or (a person settles the key) of every branch. */
+/** A write's new revision. Its parent is the winner, or every leaf for a manual resolution. */
 function revise(leaves: readonly Leaf[], value: TypedValue | null, known: Context): Revision {
   const upon = known === "held" ? leaves : equals(leaves);
   const { edits, hash } = revisionOf(leaves[0], value);
   return { edits, hash, upon: upon.map(placeOf) };
 }
 
-/** True for an edit that adds to what it found, so that the same one made twice was meant to count twice. */
+/** True for non-idempotent operations, where two identical edits should count twice. */
 export function adds(f: string): boolean {
   return f === "increment" || f === "reserve" || f === "insert";
 }
 
-/** Notes which branch is shown where a revision met others that its writer did not know, and what was settled. */
+/** Issues receipts for the branches that a new revision resolves or conflicts with. */
 function noteGrowth(
   receipts: Receipts,
   { key, f }: Pick<WriteOperation, "key" | "f">,
@@ -121,7 +120,7 @@ function whyBehind(winner: Leaf, loser: Leaf): string {
   return `Both branches have ${edits}, and ${by} has the greater hash. ${tail}`;
 }
 
-/** The winner, and whatever is the very same revision. */
+/** The winner and any leaves with the same hash. */
 function equals(leaves: readonly Leaf[]): readonly Leaf[] {
   return leaves.filter(({ hash }) => hash === leaves[0]?.hash);
 }
@@ -137,11 +136,11 @@ function nameOf({ edits, hash }: Leaf): string {
 
 const rule = "revision-tree";
 
-/** Keeps a tree of edits (CouchDB): the longest branch is shown, and the others are its conflicts. */
+/** The `revision-tree` merge rule (CouchDB): the longest branch wins and the others are kept as conflicts. */
 export function createTreeRule(site: RuleSite): Rule {
   const { receipts } = site;
   const tree = createRevisionTree();
-  /** The ends of one key's branches, the winner first. */
+  /** A key's leaves, winner first. */
   const leavesAt = (key: string): readonly Leaf[] => {
     const agreed = site.agreed(key) ?? null;
     return agreed === null ? tree.leaves(key) : [leafOf(agreed)];

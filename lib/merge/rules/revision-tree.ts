@@ -6,28 +6,27 @@ import type { Revision, StreamPlace, TypedValue } from "../../protocol/site/repl
 import type { Vector } from "../../protocol/vector";
 import { comparePlaces, type Knowledge, type Mark } from "../write";
 
-/** The end of one branch of edits; a null value is a deletion. */
+/** The tip of a branch. A null value is a tombstone. */
 export type Leaf = TreeKey["leaves"][number];
 
-/** What a revision met: the leaves that it was made upon, and those it stands beside. */
+/** The leaves that a revision replaced, and those it conflicts with. */
 export type Growth = { readonly replaced: readonly Leaf[]; readonly beside: readonly Leaf[] };
 
 /**
- * A tree of edits for each key (CouchDB): a revision names the one that it was made upon, so concurrent
- * edits make branches. The winner is chosen alike everywhere (`compareLeaves`, as in `couch_doc.erl`) and
- * the other leaves stay until somebody settles them. Only leaves are kept: what was a parent once is
- * known by how far each stream has come, and by the parents that are still under way.
+ * A revision tree per key (CouchDB). Each revision names its parent, so concurrent edits branch. The winner is
+ * deterministic (`compareLeaves`, as in `couch_doc.erl`), and other leaves remain until resolved. Only leaves are
+ * stored: inner nodes are implied by the received vector (`come`) and by parents still in flight (`awaited`).
  */
 type RevisionTree = {
   /** The leaves, the winner first. */
   readonly leaves: (key: string) => readonly Leaf[];
-  /** How far each stream's edits of the key have come. */
+  /** The highest sequence number received for the key from each stream. */
   readonly come: (key: string) => Vector;
   readonly take: (key: string, leaf: Leaf, parents: readonly StreamPlace[]) => Growth;
   readonly copy: () => TreeKey[];
-  /** Merges one key of another site's tree. What either side knows of and does not hold is gone. */
+  /** Merges one key from another site. A leaf that either side has seen but no longer stores is dropped. */
   readonly install: (theirs: TreeKey, knowledge: Knowledge | null) => void;
-  /** The deletions that end every branch of a key, and what is still to come of it; null where a branch is left. */
+  /** The key's tombstones and awaited parents, or null unless every branch is deleted. */
   readonly grave: (key: string) => readonly Mark[] | null;
   readonly bury: (key: string) => void;
   readonly keys: () => Iterable<string>;
@@ -35,7 +34,6 @@ type RevisionTree = {
 
 type Cell = { come: Record<string, number>; awaited: StreamPlace[]; leaves: Leaf[] };
 
-/** An empty tree for every key. */
 export function createRevisionTree(): RevisionTree {
   const cells = new Map<string, Cell>();
 
@@ -50,7 +48,7 @@ export function createRevisionTree(): RevisionTree {
     come: (key) => ({ ...cells.get(key)?.come }),
     take(key, leaf, parents) {
       const cell = cellOf(key);
-      // Its child, made at another site, may have come first.
+      // Its child from another site may have arrived first.
       const isParent = isAmong(cell.awaited, leaf);
       const replaced = cell.leaves.filter((each) => isAmong(parents, each));
       const beside =
@@ -90,7 +88,7 @@ export function createRevisionTree(): RevisionTree {
   };
 }
 
-/** False where the other side knows of a revision made upon this one. */
+/** False if the given tree knows of a child of this revision. */
 function isLeafIn(
   { awaited, leaves }: Pick<TreeKey, "awaited" | "leaves">,
   leaf: Leaf,
@@ -100,14 +98,14 @@ function isLeafIn(
   return !isKnown(leaf.write) && !awaited.some((place) => isAt(place, leaf));
 }
 
-/** The revision that an edit of `parent` to this value makes: equal edits make equal revisions. */
+/** The revision produced by editing `parent` to `value`. Identical edits produce the same revision. */
 export function revisionOf(parent: Leaf | undefined, value: TypedValue | null): Omit<Revision, "upon"> {
   const made = value === null ? "" : ` ${value.type} ${canonicalJson(value.value)}`;
   const lanes = lanesOf(`${parent?.hash ?? ""}${made}`);
   return { edits: (parent?.edits ?? 0) + 1, hash: hexOf(lanes.slice(0, 2)) };
 }
 
-/** Negative where `a` wins: it is there, its branch has more edits, its hash is greater. */
+/** Negative if `a` wins. Prefers a live leaf, then more edits, then the greater hash. */
 export function compareLeaves(a: Leaf, b: Leaf): number {
   if ((a.value === null) !== (b.value === null)) return a.value === null ? 1 : -1;
   if (a.edits !== b.edits) return b.edits - a.edits;

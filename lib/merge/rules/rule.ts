@@ -13,21 +13,21 @@ import type { UpdateRefusal } from "./crdt-guard";
 import type { Context, Present } from "./siblings";
 
 /**
- * One merge rule at one site: all that it holds of the keys on which the rules do not agree. The store gives every
- * rule the same writes, copies and deletions, in the order of `rules/all.ts`, and knows none of them by name.
+ * One merge rule at one site, with its state for split keys (see `Agreed`). The store passes every rule the same
+ * writes, snapshots and purges, in the order of `Rules.all`, through this interface alone.
  */
 export type Rule = {
-  /** What a write would make of its key, or why it is refused. `same` where all rules agree on the key. */
+  /** The value a write would produce, or why it is rejected. `agreedResult` is the shared result for an agreed key. */
   readonly plan: (wanted: WantedWrite, same: Planned | null) => Plan;
-  /** Carries a write of this site out in a document of its own, before anybody takes it. */
+  /** Applies a local write to the rule's own document, before any rule's `take`. */
   readonly write?: (made: ReplicatedOp, isRefused: boolean) => void;
-  /** Lets another site's change of such a document in; `seen` are the writes that are here. */
+  /** Validates and merges a remote update to that document. `seen` covers the writes applied here. */
   readonly admit?: (op: ReplicatedOp, seen: Vector) => UpdateRefusal | null;
-  /** Takes a write in that it did not refuse. Called once for each, in the order of its stream. */
+  /** Applies a write that this rule accepted. Called once per write, in stream order. */
   readonly take: (op: ReplicatedOp, write: Write) => void;
   /**
-   * Holds for itself what all rules agreed on, here or (with `knowledge`) at another site. `logged` are the writes of
-   * the key that are still known, in the order in which they were made.
+   * Copies a key's agreed state, local or (with `knowledge`) remote, into the rule's own state. `logged` are the
+   * key's writes still in the log, oldest first.
    */
   readonly adopt: (
     key: string,
@@ -36,109 +36,108 @@ export type Rule = {
     logged: readonly LoggedWrite[],
   ) => void;
   readonly show: (key: string) => ShownValue;
-  /** The id of the write that is shown, where that is known without the value. */
+  /** Id of the visible write, if it can be found without computing the value. */
   readonly version?: (key: string) => string | null;
-  /** What a write of one field meets; undefined where it meets the whole key. */
+  /** The version that a patch overwrites. Undefined if versions are per key. */
   readonly versionOfField?: (op: PatchOperation) => string | null | undefined;
-  /** What a reader of the key has read here. */
+  /** The causal context for a read of the key. */
   readonly read?: (key: string) => Vector;
-  /** What everybody counts as having read, whatever a session says. */
+  /** Writes announced to peers, which every writer is assumed to have read whatever its session's context. */
   readonly told?: (key: string) => Vector;
-  /** The values that stand side by side; none where this rule makes one of them. */
+  /** Unresolved siblings. Empty if the rule merges them. */
   readonly standing?: (key: string) => readonly Present[];
   /** The siblings of a key whose merge function last hit a sandbox limit, without running it again; otherwise null. */
   readonly stalledWrites?: (key: string) => string[] | null;
-  /** False for a write in which this rule sees more than a value for the whole key. */
+  /** False if this rule needs more from the write than a whole value, which splits the key. */
   readonly isPlain?: (op: ReplicatedOp) => boolean;
-  /** True for a write that no client asked for, and that concerns no other rule. */
+  /** True for an internal write that concerns only this rule. */
   readonly isOwn?: (op: ReplicatedOp) => boolean;
-  /** False for a key that this rule must hold for itself; `value` is what the others would agree on. */
+  /** False if this rule needs its own state for the key. `value` is the proposed agreed value. */
   readonly mayAgree?: (key: string, value: TypedValue | null | undefined) => boolean;
-  /** True where the first of two values wins by this rule's clock. */
+  /** True if `next` wins by this rule's clock. */
   readonly beats?: (next: Agreed, held: Agreed) => boolean;
-  /** Whatever else may have made it refuse a write, for a sentence. */
+  /** Sentence fragment for receipts, giving another reason the rule may have rejected a write. */
   readonly alsoRefuses?: string;
   readonly holds: (key: string) => boolean;
-  /** The writes that are remembered of a deleted key; null where it shows a value, or nothing is held of it. */
+  /** The key's tombstones, or null if it is unknown or has a live value. `bury` purges them. */
   readonly grave?: (key: string) => readonly Mark[] | null;
   readonly bury?: (key: string) => void;
-  /** A deletion on which all rules agreed is forgotten. */
+  /** Called when an agreed key's tombstone is purged. */
   readonly forgotten?: (write: Write) => void;
-  /** A value from before there were many writers. */
+  /** Imports a value on entering active-active mode. */
   readonly seed?: (key: string, value: TypedValue | null, write: Write) => void;
-  /** Takes up what the application says of its keys; false where this changes nothing here. */
+  /** Sets the application rules. Returns false if nothing changed. */
   readonly follow?: (rules: readonly AppRule[]) => boolean;
-  /** The same for one key: what is held of it stays, and what is shown may change. */
+  /** Re-evaluates a key after the application rules change. Stored values stay, but the visible one may change. */
   readonly reconsider?: (key: string) => void;
-  /** The others are told that all these writes are here. */
+  /** Called when the site announces `seen` to its peers. */
   readonly tell?: (seen: Vector) => void;
-  /** Drops versions of which every future author will have read a successor. */
+  /** Prunes versions that precede one that every future writer will have read. */
   readonly forgetVersions?: (isReadByAll: (write: Write) => boolean) => void;
-  /** How many versions are kept that a site which has seen so much lacks. */
+  /** Number of retained versions that `seen` does not cover. */
   readonly versionsLackedBy?: (seen: Vector) => number;
-  /** How much of a key each stream may use up by itself. */
+  /** Each stream's rights to a bounded counter. */
   readonly rights?: (key: string) => Vector;
-  /** The write that moves as many of this stream's rights to another one, or all that it has; null where it has none. */
+  /** Builds a write that transfers up to `amount` of this stream's rights. Null if it has none. */
   readonly giveRights?: (key: string, to: string, amount: number) => Transfer | null;
   readonly copies: RuleCopies;
 };
 
-/** What a write says that only moves rights. */
+/** Payload of a rights transfer. */
 type Transfer = { readonly op: WriteOperation; readonly rights: Record<string, number> };
 
-/** The part that a rule has in a copy of everything. */
+/** Creates and merges a rule's part of a store snapshot. */
 export type RuleCopies = {
   readonly make: () => Partial<MergeCopy>;
   readonly keysIn: (copy: MergeCopy) => readonly { readonly key: string }[];
-  /** Of each key the writes that are shown; none where a rule merges values. */
+  /** The visible writes of each key. Omitted by rules that merge values. */
   readonly writesIn?: (copy: MergeCopy) => readonly StampedKey[];
-  /** Refuses a copy before anything has changed. */
+  /** May reject a snapshot before any other state changes. */
   readonly admit?: (copy: MergeCopy) => UpdateRefusal | null;
-  /** Merges it in. */
   readonly install: (copy: MergeCopy, knowledge: Knowledge | null) => void;
-  /** Forgets what the copy's site has seen and holds no more, but for the keys that it says all rules agree on. */
+  /** Drops what the sender has seen but no longer stores, except for its `agreed` keys. */
   readonly drop?: (copy: MergeCopy, agreed: ReadonlySet<string>, knowledge: Knowledge) => void;
 };
 
 export type Planned = Result<TypedValue | null, Refusal>;
-/** `carries`: what a write must say for this rule at other sites. */
+/** `carries` holds the fields that this rule adds to the replicated write. */
 export type Plan = { readonly result: Planned; readonly carries?: Partial<ReplicatedOp> };
 type LoggedWrite = { readonly op: ReplicatedOp; readonly write: Write };
 type PatchOperation = Extract<WriteOperation, { readonly f: "patch" }>;
 
-/** What a client wants, and what its session has read of the key. */
+/** A client's write and its session's causal context. */
 export type WantedWrite = {
   readonly op: WriteOperation;
   readonly context: Context;
   readonly holders: readonly string[];
   readonly read: Vector;
-  /** True where values are here that the session has not read. */
+  /** True if the site has values that the session has not read. */
   readonly isUnread: boolean;
-  /** The rule by which the cluster serves. */
+  /** The rule that answers clients. */
   readonly served: MergeRule;
 };
 
-/** The part of the axis `lww` that what is held depends on. */
+/** The `lww` settings that affect stored state. */
 export type StampedBy = Pick<Cluster["lww"], "order" | "unit">;
 
-/** What a store gives each of its rules. */
+/** The store's interface to its rules. */
 export type RuleSite = {
   readonly actor: number;
   readonly stream: string;
   readonly lwwAxis: StampedBy;
-  /** Null where nobody will ever look at them. */
+  /** Null if receipts are disabled. */
   readonly receipts: Receipts | null;
-  /** What all rules agree on of a key; null where each holds its own, undefined where nothing is held. */
+  /** A key's agreed state: null if it is split, undefined if it is unknown. */
   readonly agreed: (key: string) => Agreed | null | undefined;
-  /** The keys that each rule holds for itself. */
+  /** The split keys. */
   readonly apart: () => Iterable<string>;
-  /** The writes of a key that are still known. */
+  /** The key's writes still in the log. */
   readonly logged: (key: string) => readonly ReplicatedOp[];
-  /** What a rule shows of a key may have changed. */
+  /** Invalidates a key in a rule's view. */
   readonly touch: (rule: MergeRule, key: string) => void;
 };
 
-/** The keys that a rule holds here, and of which a copy says nothing. */
+/** Local keys that a snapshot does not mention. */
 export function absentFrom(
   theirs: readonly { readonly key: string }[],
   agreed: ReadonlySet<string>,

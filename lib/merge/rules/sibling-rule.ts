@@ -9,7 +9,7 @@ import { valueUnder } from "./lww-value";
 import { absentFrom, type Rule, type RuleSite } from "./rule";
 import { type Fold, planSibling, presentIn, type SiblingRule, showSiblings, versionAmong } from "./siblings";
 
-/** What an application makes of values side by side, and by which of its rules; null where by none. */
+/** `fold` merges siblings. `by` describes the application rules that did so, or returns null if none did. */
 type Deciding = {
   readonly fold: Fold;
   readonly by: (key: string, all: readonly Sibling[]) => string | null;
@@ -21,7 +21,7 @@ const partOf = {
   app: "app",
 } as const satisfies Readonly<Record<SiblingRule, keyof MergeCopy>>;
 
-/** Keeps every value that no writer had read; see `SiblingRule` for how the rules of this kind differ. */
+/** Keeps concurrent values as siblings. See `SiblingRule` for the variants. */
 export function createSiblingRule(
   site: RuleSite,
   rule: SiblingRule,
@@ -84,8 +84,8 @@ export function createSiblingRule(
 }
 
 /**
- * Notes who stands beside whom since a write landed, and which siblings it settled. `decided` names the
- * application's rules that make one value of all; it is empty where the values are equal.
+ * Issues receipts for the siblings that a write replaced or joined. `decided` describes the application rules that
+ * merged them, and is empty if the values are equal.
  */
 function noteLanding(
   receipts: Receipts,
@@ -97,19 +97,19 @@ function noteLanding(
   const { opId, context } = op;
   const { key } = op.op;
   for (const { write: old } of replaced) {
-    // One that never stood beside another was replaced as anybody would expect.
+    // An ordinary overwrite of a value that never had a sibling needs no receipt.
     if (replaced.length === 1 && receipts.outcomeOf(merge, old.opId) === null) continue;
     const why = whyReplaced(opId, replaced.length);
     receipts.add({ key, merge, op: old.opId, outcome: "overwritten", by: opId, unseen: false, why });
   }
-  // More than anybody may leave here come only from a site that writes blindly on purpose.
+  // Bounds the work if a peer floods the key with blind writes.
   const others = beside.slice(-limits.siblingsMost);
   const last = others.at(-1)?.write;
   for (const { write: other } of others) {
     const hadRead = context !== undefined && hasSeen(context, other);
     const outcome = decided === null ? "sibling" : "merged";
     const why = decided === null ? whyBeside(opId, other.opId, hadRead) : decidedWords(decided);
-    // One receipt a write: this one's own names the last that it stands beside.
+    // A write has one receipt, so the new write's names only its last sibling.
     if (other === last) receipts.add({ key, merge, op: opId, outcome, by: other.opId, unseen: false, why });
     receipts.add({ key, merge, op: other.opId, outcome, by: opId, unseen: false, why });
   }

@@ -10,15 +10,14 @@ import { applyWrite, type Refusal } from "../typed-value";
 import { compareLwwHlc } from "../write";
 import type { Sibling } from "./dotted-map";
 
-/** What a client's session knows of a key: what it has read, everything held here, or nothing. */
+/** A session's causal context for a key: a version vector, "held" for everything at this site, or null for none. */
 export type Context = Vector | "held" | null;
 
 /**
- * Keep every value that no writer had read (Riak with `allow_mult`): a reader gets all of them, and a
- * write by a session that has read them replaces them. The two rules differ in what a write that has
- * read a part replaces: that part (`siblings`), or nothing (`siblings-vv`), because one version vector
- * for the whole key cannot tell the values apart: the false sibling. The application (`app`) keeps them
- * like `siblings` and shows what its own rules make of them.
+ * Rules that keep concurrent values as siblings (Riak with `allow_mult`). A read returns all of them, and a write
+ * replaces those its session has read. If it has read only some, `siblings` replaces those, while `siblings-vv`
+ * replaces none, because one version vector per key cannot tell them apart (false siblings). `app` stores like
+ * `siblings` and resolves with the application's rules.
  */
 export type SiblingRule = "siblings" | "siblings-vv" | "app";
 const siblingRules = ["siblings", "siblings-vv", "app"] as const satisfies readonly SiblingRule[];
@@ -27,13 +26,13 @@ export function isSiblingRule(rule: MergeRule): rule is SiblingRule {
   return (siblingRules as readonly MergeRule[]).includes(rule);
 }
 
-/** What a rule makes of several values (null is an absent key), or why it leaves them side by side. */
+/** The merged value (null for an absent key), or why the siblings remain. */
 type Folded = { readonly value: TypedValue | null } | { readonly fault: string | null };
 export type Fold = (all: readonly Sibling[], key: string) => Folded;
-/** Nobody says what becomes of them. */
+/** No rule resolves the siblings. */
 export const unfolded: Folded = { fault: null };
 
-/** What a key shows: its value, or `{siblings: [...]}`, and the latest of the writes behind it. */
+/** A key's visible value, or `{siblings: [...]}`, with the latest write as its version. */
 export function showSiblings(all: readonly Sibling[], key: string, fold?: Fold): ShownValue {
   const shown = presentIn(all);
   const version = versionAmong(all);
@@ -50,19 +49,19 @@ export function showSiblings(all: readonly Sibling[], key: string, fold?: Fold):
   return { value: siblingsOf(shown), type, version, ...besideOf(all), ...fault };
 }
 
-/** Every write behind what a key shows, and those of them that are deletions. */
+/** Ids of all sibling writes, and of the tombstones among them. */
 export function besideOf(all: readonly Sibling[]): Pick<ShownValue, "beside" | "deletions"> {
   const deletions = all.flatMap(({ value, write }) => (value === null ? [write.opId] : []));
   return { beside: all.map(({ write }) => write.opId), ...(deletions.length > 0 && { deletions }) };
 }
 
-/** The latest of the writes behind what a key shows. */
+/** Id of the latest live sibling, or of the latest tombstone if none is live. */
 export function versionAmong(all: readonly Sibling[]): string | null {
   const shown = presentIn(all);
   return latestOf(shown.length > 0 ? shown : all)?.write.opId ?? null;
 }
 
-/** What a write would leave as its own value, or why it is refused. */
+/** The value a write would produce, or why it is rejected. */
 export function planSibling(
   all: readonly Sibling[],
   op: WriteOperation,
@@ -84,8 +83,9 @@ export function planSibling(
 }
 
 /**
- * What a write's author counts as having read; `held` is all that is here of the key. A put says so itself; every other write works on the
- * value that it finds here, and a delete without a context means what it finds too.
+ * A write's effective causal context. `held` covers everything this site has for the key. Puts and deletes use the
+ * session's context; without one, a put is blind and a delete uses `held`. Other writes modify the local value, so
+ * they use `held`.
  */
 export function contextOf(held: Vector, op: WriteOperation, known: Context): Vector {
   if (known === "held" || (op.f !== "put" && op.f !== "delete")) return held;
@@ -94,7 +94,6 @@ export function contextOf(held: Vector, op: WriteOperation, known: Context): Vec
 
 export type Present = Sibling & { readonly value: TypedValue };
 
-/** The values that are there, without deletions. */
 export function presentIn(all: readonly Sibling[]): readonly Present[] {
   return all.filter(isPresent);
 }
@@ -114,14 +113,13 @@ function siblingsOf(present: readonly Present[]): Json {
   return { siblings: present.map(({ value }) => value.value) };
 }
 
-/** Why a write that works on one value is refused where there are several. */
+/** Error for an operation that needs a single value when the key has siblings. */
 export function unsettled({ f, key }: WriteOperation, count: number, value: Json): Refusal {
   const why = `The key "${key}" holds ${count} values side by side`;
   if (f === "cas") return { error: "CAS_MISMATCH", why: `${why}.`, value };
   return { error: "SIBLINGS", why: `${why}: settle them by a put before changing a part.` };
 }
 
-/** Why a put is refused that would leave too many values standing. */
 export function tooManyLeft(key: string): Refusal {
   const why = `The key "${key}" already holds ${limits.siblingsMost} values that this session has not read: read them and write one that settles them.`;
   return { error: "TOO_MANY_SIBLINGS", why };

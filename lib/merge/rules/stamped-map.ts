@@ -4,15 +4,14 @@ import type { TypedValue } from "../../protocol/site/replicated-op";
 import { hasSeen, type Mark } from "../write";
 
 /**
- * The writes whose effect is in one whole value, the latest first: an increment's value holds all the
- * increments it was built on, so when the value is lost they all are.
+ * The writes that contributed to a value, newest first. An increment's result includes all earlier increments, so
+ * losing the value loses them all.
  */
 export type Chain = { readonly write: Write; readonly base: Chain | null; readonly depth: number };
 
-/** Older effects than these are no longer told apart. */
+/** Older contributions are not tracked. */
 const writesAtMost = 64;
 
-/** A value made by `write` from the one that `base` stands for. */
 function extendChain(write: Write, base: Chain | null): Chain {
   const kept = base !== null && base.depth >= 2 * writesAtMost ? shorten(base) : base;
   return { write, base: kept, depth: (kept?.depth ?? 0) + 1 };
@@ -26,7 +25,7 @@ export function writesOf(chain: Chain): readonly Write[] {
   return writes;
 }
 
-/** A chain of a counter grows for ever; every so often its old end is let go. */
+/** Truncates a chain, which for a counter would otherwise grow without bound. */
 function shorten(chain: Chain): Chain | null {
   return writesOf(chain).reduceRight<Chain | null>((base, write) => extendChain(write, base), null);
 }
@@ -39,48 +38,47 @@ export type Stamped = {
   readonly chain: Chain;
 };
 
-/** A value and its write; `builds` when it was made from the value that its origin showed. */
+/** A value and its write. `builds` is true for a read-modify-write. */
 export type Candidate = {
   readonly value: TypedValue | null;
   readonly write: Write;
   readonly builds: boolean;
-  /** The field of a record that it is about, where fields are stamped one by one; null is the whole key. */
+  /** The record field if timestamps are per field, or null for the whole key. */
   readonly field: string | null;
 };
 
-/** Two writes that met at a key, and which of them it now holds. */
 export type Contest = { readonly winner: Stamped; readonly loser: Stamped };
 
-/** Which of two values wins: positive for the first. Total: 0 only for one and the same write. */
+/** Total order of writes: positive if `a` wins, 0 only for the same write. */
 export type Compare = (a: Pick<Stamped, "value" | "write">, b: Pick<Stamped, "value" | "write">) => number;
 
 /**
- * A map from keys to the greatest write ever offered for each, by one total order of writes; and of each
- * field of a record, which shows where it is greater than what was written to the whole key.
+ * A last-write-wins map that stores the greatest write for each key and each record field. A field's write is visible
+ * if it beats the whole-key write.
  */
 export type StampedMap = {
   readonly get: (key: string) => Stamped | undefined;
-  /** The write that one field shows, be it of the field or of the whole key. */
+  /** The write visible in a field, whether it wrote the field or the whole key. */
   readonly fieldTop: (key: string, field: string) => Write | null;
-  /** Keeps the greater, and gives every other write of the same place that it met. */
+  /** Keeps the greater write and returns the result of each comparison with an existing one. */
   readonly offer: (key: string, candidate: Candidate) => readonly Contest[];
   /**
-   * The most edits behind what a write to this field, or to the whole key, replaces; where the whole key
-   * was never written or is forgotten, as many as make the write more than any forgotten deletion.
+   * The highest update count among the writes that a write to this field or key replaces. With no whole-key write, it
+   * is at least `floor`, so the new write beats any purged tombstone.
    */
   readonly edits: (key: string, field: string | null) => number;
-  /** The writes of a key that is deleted; null where it shows a value, or nothing is held of it. */
+  /** The key's tombstones, or null if it is unknown or has a live value. */
   readonly grave: (key: string) => readonly Mark[] | null;
-  /** True where something was written to the field, or the whole key, and is remembered. */
+  /** True if a write is stored for the field, or for the whole key if `field` is null. */
   readonly holds: (key: string, field: string | null) => boolean;
-  /** Forgets every cell that `isGone` names, and gives their keys. */
+  /** Removes the cells that match `isGone` and returns their keys. */
   readonly forget: (
     isGone: (key: string, field: string | null, write: Write) => boolean,
   ) => readonly string[];
-  /** Forgets a key that is deleted. */
+  /** Purges a deleted key. */
   readonly bury: (key: string) => void;
   readonly floor: () => number;
-  /** Somebody else has forgotten deletions of up to so many edits. */
+  /** Accounts for tombstones purged elsewhere, with update counts up to `edits`. */
   readonly raiseFloor: (edits: number) => void;
   readonly copy: () => StampedKey[];
 };
@@ -89,8 +87,8 @@ type Cell = { top: Stamped; readonly recent: Stamped[] };
 type Row = { whole: Cell | null; readonly fields: Map<string, Cell> };
 
 /**
- * Writes of one place remembered to find what a late one was built on; it was made a short while ago. Of all
- * places no more are remembered than the log holds: a site that is further behind gets a copy.
+ * Recent writes kept per cell to find the base of a late write. The total is capped at the log size, since a site
+ * further behind gets a snapshot.
  */
 const recentAtMost = 16;
 const recentInAll = limits.logEntries;
@@ -99,7 +97,7 @@ const recentInAll = limits.logEntries;
 export function createStampedMap(compare: Compare): StampedMap {
   const rows = new Map<string, Row>();
   let floor = 0;
-  /** Written round and round, so that the newest takes the place of the oldest. */
+  /** Ring buffer that enforces `maxRecentTotal`. */
   const remembered: { readonly cell: Cell; readonly stamped: Stamped }[] = [];
   let offers = 0;
 
@@ -109,7 +107,7 @@ export function createStampedMap(compare: Compare): StampedMap {
     const oldest = remembered[offers % recentInAll];
     remembered[offers % recentInAll] = { cell, stamped };
     offers += 1;
-    // It is the first of its place, or has left already.
+    // The evicted write is first in its cell, unless the cell already dropped it.
     if (oldest !== undefined && oldest.cell.recent[0] === oldest.stamped) oldest.cell.recent.shift();
   }
 
@@ -119,7 +117,7 @@ export function createStampedMap(compare: Compare): StampedMap {
     return row;
   }
 
-  /** What the rule showed at a write's origin: the greatest of what had been seen there. */
+  /** The value visible at a write's origin: the greatest write it had seen. */
   function baseOf(cell: Cell, { shadow }: Write): Stamped | null {
     if (hasSeen(shadow, cell.top.write)) return cell.top;
     const seen = cell.recent.filter(({ write }) => hasSeen(shadow, write));
@@ -130,7 +128,7 @@ export function createStampedMap(compare: Compare): StampedMap {
     return compare(offered, held) > 0 ? { winner: offered, loser: held } : { winner: held, loser: offered };
   }
 
-  /** What a whole write meets besides the key's last one: every field; and a field, the whole key. */
+  /** A whole-key write also competes with every field, and a field write with the whole key. */
   function acrossOf({ whole, fields }: Row, field: string | null): readonly Stamped[] {
     if (field !== null) return whole === null ? [] : [whole.top];
     return fields.size === 0 ? [] : [...fields.values()].map(({ top }) => top);
@@ -217,7 +215,7 @@ function cellsOf({ whole, fields }: Row): readonly (readonly [string | null, Cel
   return [...(whole === null ? [] : [[null, whole] as const]), ...fields];
 }
 
-/** The whole key's value, or the record that its newer fields make of it, by the greatest write in it. */
+/** The whole-key value overlaid with any newer fields, attributed to the greatest write. */
 function shownOf({ whole, fields }: Row, compare: Compare): Stamped | undefined {
   if (fields.size === 0) return whole?.top;
   const newer = [...fields].filter(([, { top }]) => whole === null || compare(top, whole.top) > 0);

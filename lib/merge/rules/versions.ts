@@ -6,30 +6,29 @@ import { compareLwwHlc } from "../write";
 import { type MergeArguments, type Merged, mergeTwo } from "./merge-function";
 
 /**
- * The versions of the keys that a function merges, as Git keeps commits: each write with what its writer had read.
- * What a key shows is a function of the set of its writes and of nothing else, so cities with the same writes agree,
- * whatever the function does. The heads (versions that nobody has read) are merged two at a time in the order of their
- * clocks, each time with what both have behind them; where that is several versions, they are merged first, by the same
- * function (Git's recursive merge, in one fixed order).
+ * Version history for keys with a custom merge function, like Git's commit graph: each write is stored with its
+ * causal context. The visible value depends only on the set of writes, so sites converge whatever the function does.
+ * Heads are merged pairwise in hybrid clock order against their common ancestor. Several common ancestors are merged
+ * first with the same function (Git's recursive merge, in a fixed order).
  */
 export type Versions = {
   readonly has: (key: string) => boolean;
   readonly take: (key: string, version: Version) => void;
   readonly show: (key: string, program: string) => Merged;
-  /** How many writes of all keys are kept that a site which has seen so much lacks. */
+  /** Number of retained versions, over all keys, that `seen` does not cover. */
   readonly lackedBy: (seen: Vector) => number;
-  /** How far the writes of a key have come that are among the first of each stream. */
+  /** The combined causal context of the key's writes that `seen` covers. */
   readonly within: (key: string, seen: Vector) => Vector;
   /**
-   * Forgets what lies behind the last version that every other one has read, or was read by: its value stands for all
-   * of that. Only a version may be chosen that whoever writes from now on, anywhere, has read.
+   * Prunes history before the latest version that is concurrent with no other and that every future writer, at any
+   * site, will have read.
    */
   readonly forget: (isReadByAll: (write: Write) => boolean) => void;
   readonly copy: () => VersionedKey[];
   readonly bury: (key: string) => void;
 };
 
-/** One call of the function, with the writes that only one of the two sides has behind it. */
+/** One call of the merge function, with the writes unique to each side's history. */
 export type MergeCall = {
   readonly args: MergeArguments;
   readonly result: Merged;
@@ -39,7 +38,7 @@ export type MergeCall = {
   readonly onlyB: readonly Write[];
 };
 
-/** Every call behind what some versions show, in their order: the last one makes the value. */
+/** All calls made to merge `versions`, in order. The last one produces the value. */
 export function callsOf(versions: readonly Version[], program: string): readonly MergeCall[] {
   const calls: MergeCall[] = [];
   const cell: Cell = { ...newCell(), program, tell: (call) => calls.push(call) };
@@ -49,28 +48,28 @@ export function callsOf(versions: readonly Version[], program: string): readonly
 }
 
 /**
- * A version with its streams by their numbers in the cell. Each merge of two heads goes through all versions: by names,
- * with forty cities, that was 70 % of all that a city did.
+ * A version with stream names interned as indexes. Each merge scans all versions, and with forty sites lookups by
+ * name took 70% of a site's CPU time.
  */
 type Numbered = Version & { readonly name: string; readonly stream: number; readonly read: Row };
-/** How far each stream is read; -1 or absent for not at all. */
+/** A version vector by stream index. -1 or absent means unread. */
 type Row = readonly number[];
 
 type Cell = {
   readonly streams: Map<string, number>;
-  /** What any of its versions has read. */
+  /** Union of all versions' contexts. */
   readonly read: number[];
-  /** In the order of their clocks: whoever has read another comes after it. */
+  /** In hybrid clock order, which respects causality. */
   all: readonly Numbered[];
   names: Set<string>;
-  /** The versions that nobody has read, once somebody has asked. */
+  /** Versions without a descendant, computed lazily. */
   heads: readonly Numbered[] | null;
-  /** How far the writes among `seen` have come, until others are asked for. */
+  /** Cached result of the last `within` call. */
   within: { readonly seen: Vector; readonly come: Vector } | null;
-  /** Nothing that it has read is kept any more. */
+  /** The version whose ancestors have been pruned. */
   base: Version | null;
   program: string;
-  /** What the program made of some heads, by their names. */
+  /** Memoised merge results, keyed by the heads' names. */
   readonly made: Map<string, Merged>;
   readonly tell?: (call: MergeCall) => void;
 };
@@ -106,7 +105,7 @@ export function createVersions(): Versions {
       cell.heads = null;
       if (isAmong(cell.within?.seen, version.write)) cell.within = null;
       const kept = numbered(cell, version);
-      // It comes after one that has read it: what was merged meanwhile had another past.
+      // It arrived after a descendant, so cached merges used an incomplete history.
       if (isIn(cell.read, kept)) cell.made.clear();
       raiseRow(cell.read, kept.read);
       cell.all = withInOrder(cell.all, kept, byClock);
@@ -140,7 +139,7 @@ export function createVersions(): Versions {
         const { all } = cell;
         const at = all.findLastIndex(({ write }, n) => isReadByAll(write) && isNarrow(all, n));
         if (at <= 0) continue;
-        // What comes before it in the order of the clocks it has read.
+        // All earlier versions are its ancestors.
         cell.all = all.slice(at);
         cell.base = all[at] ?? null;
         cell.heads = null;
@@ -186,7 +185,7 @@ function mergeLast(cell: Cell, others: readonly Numbered[], last: Numbered): Mer
   );
 }
 
-/** Of some versions those that no other of them has read. */
+/** The versions that have no descendant among `versions`. */
 function headsOf(versions: readonly Numbered[]): readonly Numbered[] {
   const heads: Numbered[] = [];
   const read: number[] = [];
@@ -197,14 +196,14 @@ function headsOf(versions: readonly Numbered[]): readonly Numbered[] {
   return heads.reverse();
 }
 
-/** Tells whether a version is one of these or lies behind one. */
+/** Returns a predicate that matches the heads and their ancestors. */
 function behind(heads: readonly Numbered[]): (version: Numbered) => boolean {
   const read: number[] = [];
   for (const head of heads) raiseRow(read, head.read);
   return (version) => isIn(read, version) || heads.includes(version);
 }
 
-/** `hasRead`, by numbers. */
+/** `hasRead` for indexed versions. */
 function isIn(read: Row, { stream, write: { seq } }: Numbered): boolean {
   return seq === 0 || (stream < read.length && (read[stream] as number) >= seq);
 }
@@ -214,7 +213,7 @@ function raiseRow(read: number[], more: Row): void {
   for (let n = 0; n < more.length; n += 1) read[n] = Math.max(read[n] as number, more[n] as number);
 }
 
-/** True where each of the others has read this one, or was read by it. */
+/** True if every other version is an ancestor or descendant of this one. */
 function isNarrow(all: readonly Version[], at: number): boolean {
   const one = all[at];
   if (one === undefined) return false;
@@ -223,10 +222,10 @@ function isNarrow(all: readonly Version[], at: number): boolean {
   );
 }
 
-/** True for the writes that have been counted in `seen`. */
+/** True if `seen` covers the write. */
 const isAmong = (seen: Vector = {}, { stream, seq }: Write): boolean => seq <= (seen[stream] ?? 0);
 
-/** What was there before there were many writers (`seq` 0) everybody has read. */
+/** Seeded data (`seq` 0) counts as read by every writer. */
 function hasRead(read: Vector, { stream, seq }: Write): boolean {
   return seq === 0 || (read[stream] ?? -1) >= seq;
 }
@@ -235,7 +234,7 @@ function raise(read: Record<string, number>, more: Vector): void {
   for (const stream of Object.keys(more)) read[stream] = Math.max(read[stream] ?? -1, more[stream] ?? -1);
 }
 
-/** Each city begins its own stream with what was there before, which is one write all the same. */
+/** Each site seeds the same write into its own stream, so a seeded write is identified by its op id. */
 function nameOf({ opId, stream, seq }: Write): string {
   return seq === 0 ? opId : `${stream}:${seq}`;
 }

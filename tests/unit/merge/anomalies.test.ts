@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { exchange, type TestSite, testSite } from "./pod";
 
-/** Oregon has the higher place, so the higher Yjs client id; virginia the greater name. */
+/** Oregon has the higher Yjs client id, and Virginia the greater site id. */
 const pair = () => [testSite("virginia", 0), testSite("oregon", 1)] as const;
 
 test("[M6] A6: under last-write-wins one of two concurrent increments is lost, the CRDT keeps both", () => {
@@ -59,7 +59,7 @@ test("[M4] A7 with concurrency: the hybrid clock too prefers the fast clock when
   expect(eu.store.values("lww-hlc")).toEqual({ x: "US" });
 });
 
-test("[M3] A24: a tombstone from a fast clock hides later inserts until their clocks pass it", () => {
+test("[M3] A24: a tombstone from a fast clock hides later inserts until their timestamps pass it", () => {
   const [us, eu] = pair();
   eu.hear(us.write({ f: "delete", key: "x" }, 1000 + 2000));
   eu.write({ f: "put", key: "x", value: "hidden" }, 1500);
@@ -69,7 +69,7 @@ test("[M3] A24: a tombstone from a fast clock hides later inserts until their cl
   expect(eu.store.values("lww")).toEqual({ x: "visible" });
 });
 
-test("[M3] equal wall clocks: the greater site id wins, at one site its later write", () => {
+test("[M3] timestamp ties go to the greater site id, then to the later write", () => {
   const [virginia, oregon] = pair();
   virginia.write({ f: "put", key: "x", value: 1 }, 1000);
   virginia.write({ f: "put", key: "x", value: 2 }, 1000);
@@ -102,10 +102,10 @@ test("[M7] a Y.Map keeps the concurrent put of the higher client id, even if it 
   }
 });
 
-/** What the rules that keep one value decided; a blind put leaves a sibling, which is no loss. */
+/** Excludes sibling receipts, which a blind put causes without losing anything. */
 const choices = ({ store }: TestSite) => store.receipts().filter(({ outcome }) => outcome !== "sibling");
 
-test("[M9] overwriting what one has seen leaves no receipt: nothing was lost", () => {
+test("[M9] overwriting a seen write produces no receipt", () => {
   const [virginia, oregon] = pair();
   oregon.hear(virginia.write({ f: "put", key: "x", value: "old" }, 100));
   virginia.hear(oregon.write({ f: "put", key: "x", value: "new" }, 200));
@@ -113,7 +113,7 @@ test("[M9] overwriting what one has seen leaves no receipt: nothing was lost", (
   expect(choices(oregon)).toEqual([]);
 });
 
-test("[M9] a write already superseded when it arrives was not lost unseen, whatever the order of arrival", () => {
+test("[M9] a superseded write that arrives late is not reported as lost", () => {
   const [virginia, oregon] = pair();
   const osaka = testSite("osaka", 2);
   const a = virginia.write({ f: "put", key: "x", value: "a" }, 100);
@@ -129,7 +129,7 @@ test("[M9] a write already superseded when it arrives was not lost unseen, whate
   expect(late.store.values("crdt")).toEqual({ x: "c" });
 });
 
-test("[M5] a rule that would have refused the write gives it no effect, and says so everywhere", () => {
+test("[M5] a write that one rule rejects has no effect under it, with a receipt at every site", () => {
   const [virginia, oregon] = pair();
   virginia.write({ f: "put", key: "x", value: "a" }, 3000);
   oregon.write({ f: "put", key: "x", value: "b" }, 200);
@@ -146,7 +146,7 @@ test("[M5] a rule that would have refused the write gives it no effect, and says
   }
 });
 
-test("[M9] a lost counter takes every increment in it along, and every site names them all", () => {
+test("[M9] every site reports all the increments in a lost counter value", () => {
   const [mumbai, pune] = [testSite("mumbai", 0), testSite("pune", 1)];
   const [tokyo, lagos] = [testSite("tokyo", 2), testSite("lagos", 3)];
   const pod = [mumbai, pune, tokyo, lagos];
@@ -170,7 +170,7 @@ test("[M9] a lost counter takes every increment in it along, and every site name
         .receipts()
         .flatMap(({ merge, op, ...rest }) => (merge === rule && rest.outcome === outcome ? [op] : []));
     expect(outcomes("lww", "overwritten").sort()).toEqual([first.opId, second.opId].sort());
-    // Not everywhere is there anything to say of `third`: where it did lose for a moment, it is kept after all.
+    // `third` has a receipt only at sites where it was temporarily losing.
     expect(outcomes("lww", "kept")).toContain(winner.opId);
     expect(outcomes("crdt", "overwritten")).toEqual([]);
   }

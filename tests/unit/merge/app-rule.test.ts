@@ -3,7 +3,7 @@ import type { Json } from "../../../lib/kernel/json";
 import type { AppRule } from "../../../lib/protocol/cluster";
 import { exchange, testSite } from "./pod";
 
-/** Two sites write one key at once under these rules; what both show afterwards. */
+/** Writes two values concurrently under `rules` and returns the converged value. */
 function meet(rules: readonly AppRule[], before: Json, first: Json, second: Json): unknown {
   const [lima, pune] = [testSite("lima", 0), testSite("pune", 1)];
   for (const { store } of [lima, pune]) store.setAppRules(rules);
@@ -16,7 +16,7 @@ function meet(rules: readonly AppRule[], before: Json, first: Json, second: Json
   return lima.store.values("app")["cart:1"];
 }
 
-test("[M40] each rule makes one value of two that nobody has chosen between", () => {
+test("[M40] each strategy merges two concurrent values", () => {
   const by = (rule: AppRule["rule"]) => [{ key: "cart:*", rule }];
   expect(meet(by("latest"), 5, 7, 6)).toBe(6);
   expect(meet(by("first"), 5, 7, 6)).toBe(7);
@@ -26,7 +26,7 @@ test("[M40] each rule makes one value of two that nobody has chosen between", ()
   expect(meet(by("union"), ["milk"], ["milk", "tea"], ["rice", "milk"])).toEqual(["milk", "rice", "tea"]);
 });
 
-test("[M41] a record is merged field by field; what no rule covers goes to whoever settles it", () => {
+test("[M41] records merge by field, and conflicts without a rule remain as siblings", () => {
   const rules: readonly AppRule[] = [
     { key: "cart:*", field: "count", rule: "sum" },
     { key: "cart:*", field: "items", rule: "union" },
@@ -41,7 +41,7 @@ test("[M41] a record is merged field by field; what no rule covers goes to whoev
   expect(meet([{ key: "other", rule: "max" }], 1, 2, 3)).toEqual({ siblings: [2, 3] });
 });
 
-test("[M42] rules are edited while the values stay: what is made of them changes at once", () => {
+test("[M42] changing the rules immediately changes the merged value", () => {
   const [lima, pune] = [testSite("lima", 0), testSite("pune", 1)];
   lima.write({ f: "put", key: "x", value: 1 }, 1);
   pune.write({ f: "put", key: "x", value: 2 }, 2);
@@ -58,7 +58,7 @@ test("[M42] rules are edited while the values stay: what is made of them changes
   expect(lima.store.values("app").y).toBe(4);
 });
 
-test("[M43] the receipt names the rule that decided, and that two alike needed none", () => {
+test("[M43] the receipt names the deciding rule, or says that the values were equal", () => {
   const [lima, pune] = [testSite("lima", 0), testSite("pune", 1)];
   for (const { store } of [lima, pune]) store.setAppRules([{ key: "stock*", rule: "min" }]);
   for (const key of ["stock:1", "note"]) {
@@ -78,23 +78,20 @@ test("[M43] the receipt names the rule that decided, and that two alike needed n
 test.each([
   ["union", "add", "remove"],
   ["max", "increment", "increment"],
-] as const)(
-  "[M25] %s: whoever writes upon a merged value replaces all that is in it",
-  (rule, first, later) => {
-    const pod = [testSite("lima", 0), testSite("pune", 1), testSite("oslo", 2)] as const;
-    const [lima, pune, oslo] = pod;
-    for (const { store } of pod) store.setAppRules([{ key: "it", rule }]);
-    const op = (f: typeof first | typeof later, n: number) =>
-      f === "increment" ? ({ f, key: "it", by: n } as const) : ({ f, key: "it", value: n } as const);
-    lima.write(op(first, 1), 10, "app");
-    pune.write(op(first, 2), 10, "app");
-    exchange(...pod);
-    // One after the other from here on. Under the rule `siblings` these would have been refused.
-    const change = rule === "max" ? -4 : 1;
-    pune.write(op(later, change), 20, "app");
-    exchange(...pod);
-    oslo.write(op(later, rule === "max" ? -4 : 2), 30, "app");
-    exchange(...pod);
-    for (const { store } of pod) expect(store.values("app").it ?? null).toBe(rule === "max" ? -6 : null);
-  },
-);
+] as const)("[M25] %s: a write based on a merged value replaces all its siblings", (rule, first, later) => {
+  const pod = [testSite("lima", 0), testSite("pune", 1), testSite("oslo", 2)] as const;
+  const [lima, pune, oslo] = pod;
+  for (const { store } of pod) store.setAppRules([{ key: "it", rule }]);
+  const op = (f: typeof first | typeof later, n: number) =>
+    f === "increment" ? ({ f, key: "it", by: n } as const) : ({ f, key: "it", value: n } as const);
+  lima.write(op(first, 1), 10, "app");
+  pune.write(op(first, 2), 10, "app");
+  exchange(...pod);
+  // The remaining writes are sequential. The `siblings` rule would reject them.
+  const change = rule === "max" ? -4 : 1;
+  pune.write(op(later, change), 20, "app");
+  exchange(...pod);
+  oslo.write(op(later, rule === "max" ? -4 : 2), 30, "app");
+  exchange(...pod);
+  for (const { store } of pod) expect(store.values("app").it ?? null).toBe(rule === "max" ? -6 : null);
+});

@@ -11,7 +11,7 @@ const rights = ({ store }: TestSite) => store.rights("stock");
 const transfer = (from: TestSite, to: string, amount: number) =>
   from.store.transfer({ session: "rights" as SessionId, wall: 0, key: "stock", to, amount })?.op ?? null;
 
-test("[M30] the first increment splits its rights evenly; a site uses up its own and no more", () => {
+test("[M30] the first increment splits rights evenly, and a site can spend only its own", () => {
   const [pune, lima, oslo] = pod();
   pune.write(stock(7), 1, "bounded");
   exchange(pune, lima, oslo);
@@ -23,7 +23,7 @@ test("[M30] the first increment splits its rights evenly; a site uses up its own
   expect(pune.store.values("bounded")).toEqual({ stock: 4 });
 });
 
-test("[M31] rights move by a transfer that shows in no rule; nobody passes on more than it holds", () => {
+test("[M31] a transfer changes no visible value and is capped at the sender's rights", () => {
   const [pune, lima, oslo] = pod();
   pune.write(stock(6), 1, "bounded");
   exchange(pune, lima, oslo);
@@ -38,7 +38,7 @@ test("[M31] rights move by a transfer that shows in no rule; nobody passes on mo
   lima.write(sell(4), 2, "bounded");
 });
 
-test("[M32] A10: of one piece in stock, both sides sell it under every rule but the bounded counter", () => {
+test("[M32] A10: both sides sell the last item under lww and crdt, but not under bounded", () => {
   for (const rule of ["lww", "crdt", "bounded"] as const) {
     const [pune, lima] = pod();
     lima.hear(pune.write(stock(1), 1, rule));
@@ -57,7 +57,7 @@ test("[M32] A10: of one piece in stock, both sides sell it under every rule but 
   }
 });
 
-test("[M32] it never sells more than there is, whatever is sold, restocked, passed on, copied or forgotten", () => {
+test("[M32] never oversells under random sales, restocks, transfers, snapshots and lost disks", () => {
   const step = fc.record({
     do: fc.constantFrom("sell", "restock", "transfer", "hear", "copy", "lose-disk"),
     site: fc.nat(2),
@@ -93,7 +93,7 @@ test("[M32] it never sells more than there is, whatever is sold, restocked, pass
   );
 });
 
-test("[M33] elsewhere a reserve takes from whatever count its site shows, a register's whole number too", () => {
+test("[M33] under other rules, reserve decrements the local value, including an integer register", () => {
   for (const rule of ["lww", "siblings", "crdt"] as const) {
     const [pune] = pod();
     pune.write({ f: "put", key: "stock", value: 3 }, 1, rule);
@@ -105,7 +105,7 @@ test("[M33] elsewhere a reserve takes from whatever count its site shows, a regi
   }
 });
 
-test("[M30] what no bounded counter holds is merged as by the CRDT, and lost with a receipt as under it", () => {
+test("[M30] non-counter keys merge and get receipts as under crdt", () => {
   const [pune, lima] = pod();
   const older = pune.write({ f: "put", key: "menu", value: "rice" }, 1, "bounded");
   const newer = lima.write({ f: "put", key: "menu", value: "tea" }, 2, "bounded");
@@ -115,7 +115,7 @@ test("[M30] what no bounded counter holds is merged as by the CRDT, and lost wit
   expect(pune.store.receipts()).toContainEqual(expect.objectContaining(lost));
 });
 
-test("[M30] a bounded counter has a receipt for each write that met another: both count, or what is no count is not shown", () => {
+test("[M30] concurrent counter writes get merged receipts, and a non-counter write is overwritten", () => {
   const [pune, lima, oslo] = pod();
   const opened = pune.write({ f: "put", key: "stock", value: 3 }, 1, "bounded");
   const word = lima.write({ f: "put", key: "stock", value: "many" }, 2, "bounded");

@@ -6,7 +6,7 @@ import { exchange, type TestSite, testSite } from "./pod";
 const pair = () => [testSite("virginia", 0), testSite("oregon", 1)] as const;
 const shown = ({ store }: TestSite, key = "x") => store.values("crdt")[key] ?? null;
 
-/** Both sites start from `common`, write apart, and meet: the value that both then show under `crdt`. */
+/** Applies `common` at both sites, then concurrent writes at each, and returns the converged `crdt` value. */
 function apart(common: WriteOperation[], here: WriteOperation[], there: WriteOperation[]): Json {
   const [virginia, oregon] = pair();
   for (const op of common) oregon.hear(virginia.write(op, 10, "crdt"));
@@ -33,7 +33,7 @@ test("[M7] counter: every increment counts, negative ones too, and a delete rese
   expect(apart([increment(0)], [], [])).toBe(0);
 });
 
-test("[M7] set: a remove takes exactly the adds it had seen, every other add survives", () => {
+test("[M7] set: a remove deletes only the adds it observed", () => {
   expect(apart([add("a"), add("b")], [remove("a")], [add("c")])).toEqual(["b", "c"]);
   expect(apart([add("a")], [remove("a")], [add("a")])).toEqual(["a"]);
   expect(apart([add("a")], [gone], [add("b")])).toEqual(["b"]);
@@ -41,7 +41,7 @@ test("[M7] set: a remove takes exactly the adds it had seen, every other add sur
   expect(apart([add(null)], [add(["a", "b"])], [add([])])).toEqual([["a", "b"], [], null]);
 });
 
-test("[M7] whatever a key is called, its elements, slots and fields are its own", () => {
+test("[M7] keys containing separators or quotes do not collide", () => {
   const [virginia, oregon] = pair();
   const keys = ["x", "x\u0000", "x\u0000y", 'x"', '"x"', "set", "é\ud800"];
   for (const [i, key] of keys.entries()) {
@@ -56,7 +56,7 @@ test("[M7] whatever a key is called, its elements, slots and fields are its own"
   expect(keys.map((key) => shown(oregon, key))).toEqual([null, [1], ...[2, 3, 4, 5, 6].map((i) => ["y", i])]);
 });
 
-test("[M7] text: no character is split, whichever rule keeps it", () => {
+test("[M7] text: no rule splits a grapheme", () => {
   const edits = [
     insert(0, "🚧"),
     insert(1, "x"),
@@ -69,7 +69,7 @@ test("[M7] text: no character is split, whichever rule keeps it", () => {
     expect(virginia.store.values(rule).x).toBe("👩‍💻x");
 });
 
-test("[M7] half of a character, as it may come over from one writer, is the same at every site", () => {
+test("[M7] a lone surrogate becomes U+FFFD at every site", () => {
   const [virginia, oregon] = pair();
   virginia.write(insert(0, "fox \ud83e"), 10, "crdt");
   exchange(virginia, oregon);
@@ -78,7 +78,7 @@ test("[M7] half of a character, as it may come over from one writer, is the same
   expect([shown(virginia), shown(oregon)]).toEqual(["a fox \ufffd", "a fox \ufffd"]);
 });
 
-test("[M7] set: an add hidden by a greater one of the same element survives that one's removal", () => {
+test("[M7] set: an add survives the removal of a concurrent add of the same element", () => {
   const [virginia, oregon] = pair();
   const osaka = testSite("osaka", 2);
   virginia.write(add("a"));
@@ -89,7 +89,7 @@ test("[M7] set: an add hidden by a greater one of the same element survives that
   for (const one of [virginia, oregon, osaka]) expect(shown(one)).toEqual(["a"]);
 });
 
-test("[M7] record: fields merge apart, one field keeps one of two values, a delete spares unseen fields", () => {
+test("[M7] record: fields merge independently as registers, and a delete spares unseen fields", () => {
   expect(apart([patch("a", 1)], [patch("b", 2)], [patch("c", 3)])).toEqual({ a: 1, b: 2, c: 3 });
   expect(apart([], [patch("a", "late")], [patch("a", "of the higher client id")])).toEqual({
     a: "of the higher client id",
@@ -97,7 +97,7 @@ test("[M7] record: fields merge apart, one field keeps one of two values, a dele
   expect(apart([patch("a", 1)], [gone], [patch("b", 2)])).toEqual({ b: 2 });
 });
 
-test("[M7] text: insertions at one place both stay, an erase takes only what it had seen", () => {
+test("[M7] text: concurrent inserts both survive, and an erase removes only what it observed", () => {
   expect(apart([insert(0, "cat")], [insert(3, "s")], [insert(0, "two ")])).toBe("two cats");
   expect(apart([insert(0, "cat")], [{ f: "erase", key: "x", at: 0, length: 99 }], [insert(3, "!")])).toBe(
     "!",
@@ -110,7 +110,7 @@ test("[M7] register: a put survives a delete that had not seen it", () => {
   expect(apart([put(1)], [put(2)], [gone])).toBe(2);
 });
 
-test("[M7] a key made at once with two types shows one of them everywhere, and the other is reported lost", () => {
+test("[M7] a key created concurrently with two types converges on one and reports the other as lost", () => {
   const [virginia, oregon] = pair();
   const hidden = virginia.write(increment(1));
   const winner = oregon.write(put("r"));
@@ -123,7 +123,7 @@ test("[M7] a key made at once with two types shows one of them everywhere, and t
   }
 });
 
-test("[M6] under last-write-wins the whole value travels: the loser's element, field and letters go with it", () => {
+test("[M6] last-write-wins replaces whole sets, records and texts", () => {
   for (const [here, there, lww] of [
     [add("a"), add("b"), ["b"]],
     [patch("f", 1), patch("g", 2), { g: 2 }],
@@ -138,10 +138,10 @@ test("[M6] under last-write-wins the whole value travels: the loser's element, f
   }
 });
 
-test("[M6] a read-modify-write builds on what its own rule shows, not on what another does", () => {
+test("[M6] each rule applies a read-modify-write to its own value", () => {
   const [us, eu] = pair();
   eu.hear(us.write(increment(10), 3000));
-  // Under lww this vanishes at once, under lww-hlc it stands.
+  // Lost immediately under lww, kept under lww-hlc.
   eu.write(increment(1), 1000);
   eu.write(increment(1), 4000);
   expect(eu.store.values("lww")).toEqual({ x: 11 });
@@ -150,7 +150,7 @@ test("[M6] a read-modify-write builds on what its own rule shows, not on what an
   expect(us.store.values("lww-hlc")).toEqual({ x: 12 });
 });
 
-test("[M5] the rule that serves decides: wrong type, cas mismatch and size are refused without a trace", () => {
+test("[M5] the serving rule rejects wrong types, CAS mismatches and oversized values without side effects", () => {
   const { store, write } = testSite("pune", 0);
   write(put("a"));
   const refused = (op: WriteOperation) => {

@@ -22,7 +22,7 @@ const write = (site: TestSite, ...ops: readonly WriteOperation[]) => {
   for (const op of ops) site.write(op, 1000, "app");
 };
 
-test("[M44] what one side took out stays out, what the other put in is there, at every site", () => {
+test("[M44] a three-way merge preserves concurrent removes and adds at every site", () => {
   const pod = podWith(cart);
   const [pune, lima, oslo] = pod;
   write(pune, add("milk"), add("bread"), add("eggs"));
@@ -37,7 +37,7 @@ test("[M44] what one side took out stays out, what the other put in is there, at
   for (const site of pod) expect(shownBy(site)).toMatchObject({ value: ["soap", "tea"], type: "set" });
 });
 
-test("[M44] a function that stops leaves the versions side by side and says why; a better one shows them again", () => {
+test("[M44] a failing function leaves siblings and a reason, and a fixed one merges them", () => {
   const pod = podWith("function merge(a, b) { return a.left + b.left; }");
   const [pune, lima] = pod;
   write(pune, add("milk"));
@@ -52,7 +52,7 @@ test("[M44] a function that stops leaves the versions side by side and says why;
   for (const site of pod) expect(shownBy(site).value).toEqual(["milk", "tea"]);
 });
 
-test("[M44] a key that had a value before its function was set begins with it", () => {
+test("[M44] a value written before the function was set becomes the common ancestor", () => {
   const pod = podWith(cart);
   for (const { store } of pod) store.setAppRules([]);
   const [pune, lima] = pod;
@@ -65,7 +65,7 @@ test("[M44] a key that had a value before its function was set begins with it", 
   for (const site of pod) expect(shownBy(site).value).toEqual(["eggs", "tea"]);
 });
 
-test("[M45] what everybody has read is forgotten, and whoever has read less must read again", () => {
+test("[M45] history that all sites have read is pruned, and a stale context is rejected", () => {
   const pod = podWith(cart);
   const [pune, lima] = pod;
   const old = () => lima.store.context("it");

@@ -7,10 +7,10 @@ const put = { f: "put", key: "x", value: "old" } as const;
 const remove = { f: "delete", key: "x" } as const;
 const copyOf = ({ store }: TestSite) => mergeCopySchema.parse(JSON.parse(JSON.stringify(store.copy())));
 const shows = ({ store }: TestSite, rule: MergeRule) => store.read(rule, "x").value;
-/** Yjs remembers by itself: there a copy brings nothing back, whoever else forgets. */
+/** Yjs keeps its own delete set, so these rules never resurrect a value. */
 const merged: readonly MergeRule[] = ["crdt", "bounded"];
 
-/** Pune wrote x, lima deleted it; both have seen both, and lima's copy of before the deletion is at hand. */
+/** Pune writes x, Lima deletes it, and both sync. `before` is a snapshot from before the delete. */
 function deleted() {
   const pune = testSite("pune", 0);
   const lima = testSite("lima", 1);
@@ -22,7 +22,7 @@ function deleted() {
   return { pune, lima, before };
 }
 
-test("[M84] a copy from before a deletion brings nothing back where that is forgotten", () => {
+test("[M84] an old snapshot does not resurrect a key whose tombstone was purged", () => {
   const { pune, before } = deleted();
   pune.store.bury("x", false);
   expect(pune.store.install(before, 3000)).toBeNull();
@@ -30,7 +30,7 @@ test("[M84] a copy from before a deletion brings nothing back where that is forg
   expect(pune.store.keys("lww")).toEqual({});
 });
 
-test("[M84] a copy from a site that has forgotten a deletion takes the value away where that never came", () => {
+test("[M84] a snapshot taken after a purge removes the value from a site that missed the delete", () => {
   const { pune, before } = deleted();
   const oslo = testSite("oslo", 2);
   oslo.store.install(before, 3000);
@@ -43,7 +43,7 @@ test("[M84] a copy from a site that has forgotten a deletion takes the value awa
   }
 });
 
-test("[M84] what the copy's site has not seen stays", () => {
+test("[M84] a write that the snapshot's sender has not seen survives", () => {
   const { pune, lima } = deleted();
   pune.store.bury("x", false);
   lima.write({ f: "put", key: "x", value: "new" }, 3000);
@@ -51,7 +51,7 @@ test("[M84] what the copy's site has not seen stays", () => {
   for (const rule of mergeRules) expect([rule, shows(lima, rule)]).toEqual([rule, "new"]);
 });
 
-test("[M85] where deletions are forgotten in time the value comes back, except where Yjs remembers", () => {
+test("[M85] expiring tombstones allow resurrection, except under Yjs", () => {
   const { pune, before } = deleted();
   pune.store.bury("x", true);
   expect(pune.store.returning(before).map(({ key, write }) => [key, write.opId])).toEqual([
@@ -62,7 +62,7 @@ test("[M85] where deletions are forgotten in time the value comes back, except w
     expect([rule, shows(pune, rule)]).toEqual([rule, merged.includes(rule) ? null : "old"]);
 });
 
-test("[M85] the log does not tell of a forgotten deletion either: whoever lacks it gets a copy", () => {
+test("[M85] an expired delete leaves the log, so a peer that lacks it needs a snapshot", () => {
   const { pune } = deleted();
   expect(pune.store.missingFor({ pune: 1 })).toHaveLength(1);
   pune.store.bury("x", true);
@@ -70,7 +70,7 @@ test("[M85] the log does not tell of a forgotten deletion either: whoever lacks 
   expect(pune.store.missingFor({ pune: 1, lima: 1 })).toEqual([]);
 });
 
-test("[M86] a forgotten key leaves nothing behind but what Yjs keeps, and its place is free again", () => {
+test("[M86] a purged key leaves no state outside Yjs", () => {
   const { pune } = deleted();
   expect(pune.store.graves()).toEqual([expect.objectContaining({ key: "x" })]);
   pune.store.bury("x", false);
@@ -81,12 +81,12 @@ test("[M86] a forgotten key leaves nothing behind but what Yjs keeps, and its pl
   expect(pune.store.read("lww", "x").version).toBeNull();
 });
 
-test("[M86] a deletion beside a value is no grave, and is not seen in what sites compare", () => {
+test("[M86] purging does not affect the value or digest of a key with a live sibling", () => {
   const pune = testSite("pune", 0);
   const lima = testSite("lima", 1);
   pune.write(put, 1000);
   exchange(pune, lima);
-  // Lima's put knows nothing of pune's value, nor of its deletion.
+  // Lima's put is blind, and concurrent with Pune's delete.
   pune.write(remove, 2000, "siblings");
   lima.write({ f: "put", key: "x", value: "beside" }, 3000, "siblings");
   exchange(pune, lima);
@@ -96,7 +96,7 @@ test("[M86] a deletion beside a value is no grave, and is not seen in what sites
   expect(mergeRules.map((rule) => pune.store.digest(rule))).toEqual(digests);
 });
 
-test("[M86] numbers that the application adds up keep their deletion", () => {
+test("[M86] keys under a sum rule keep their tombstones", () => {
   const pune = testSite("pune", 0);
   pune.store.setAppRules([{ key: "x", rule: "sum" }]);
   pune.write({ f: "put", key: "x", value: 5 }, 1000, "app");

@@ -9,7 +9,7 @@ const put = (value: string): WriteOperation => ({ f: "put", key: "x", value });
 const gone: WriteOperation = { f: "delete", key: "x" };
 const pair = (order: LwwOrder, unit: "key" | "field" = "key") =>
   [testSite("lima", 0, 1, { order, unit }), testSite("pune", 1, 1, { order, unit })] as const;
-/** What both sites show in the end, which must be the same. */
+/** Syncs the sites, checks that they agree and returns the value. */
 function shown(...sites: readonly TestSite[]): unknown {
   exchange(...sites);
   const values = sites.map(({ store }) => store.values("lww").x ?? null);
@@ -17,7 +17,7 @@ function shown(...sites: readonly TestSite[]): unknown {
   return values[0];
 }
 
-test("[M60] cassandra: at one instant a deletion comes first, and then the greater value, whoever wrote it", () => {
+test("[M60] cassandra: timestamp ties go to a delete, then to the greater value", () => {
   const [lima, pune] = pair("cassandra");
   lima.write(put("b"), 5);
   pune.write(put("a"), 5);
@@ -27,14 +27,14 @@ test("[M60] cassandra: at one instant a deletion comes first, and then the great
   expect(shown(lima, pune)).toBeNull();
 });
 
-test("[M60] redis: at one instant the smaller instance id wins", () => {
+test("[M60] redis: timestamp ties go to the smaller instance id", () => {
   const [lima, pune] = pair("redis");
   lima.write(put("a"), 5);
   pune.write(put("b"), 5);
   expect(shown(lima, pune)).toBe("a");
 });
 
-test("[M61] couchbase: the more updates win over the later one, and the receipt says so", () => {
+test("[M61] couchbase: the update count outranks the timestamp, and the receipt says so", () => {
   const [lima, pune] = pair("couchbase");
   lima.write(put("one"), 1);
   lima.write(put("two"), 2);
@@ -42,7 +42,7 @@ test("[M61] couchbase: the more updates win over the later one, and the receipt 
   expect(shown(lima, pune)).toBe("two");
   const why = lima.store.receipts().find(({ merge, op }) => merge === "lww" && op === "pune-1:1")?.why;
   expect(why).toContain("has the higher update count, which outranks the timestamp");
-  // A clock that runs behind loses nothing of what has been read.
+  // A write beats what it has seen, even with a slow clock.
   pune.write(put("read and replaced"), 3);
   expect(shown(lima, pune)).toBe("read and replaced");
 });
@@ -57,7 +57,7 @@ test("[M61] active-directory: version, then whole seconds, then the originating 
   expect(shown(lima, pune)).toBe("c");
 });
 
-test("[M61] active-directory: a deletion stays, however often others change the object; who has seen it may make it anew", () => {
+test("[M61] active-directory: a delete beats all concurrent updates, and a later put recreates the object", () => {
   const [lima, pune] = pair("active-directory");
   pune.hear(lima.write(put("old"), 1000));
   lima.write(gone, 2000);
@@ -69,7 +69,7 @@ test("[M61] active-directory: a deletion stays, however often others change the 
   expect(shown(lima, pune)).toBe("made anew");
 });
 
-test("[M62] cosmos: a deletion beats any concurrent write, and a put that has seen it begins a new life", () => {
+test("[M62] cosmos: a delete beats any concurrent write, and a put that has seen it recreates the item", () => {
   const [lima, pune] = pair("cosmos");
   pune.hear(lima.write(put("old"), 1000));
   lima.write(gone, 2000);
@@ -91,7 +91,7 @@ test("[M62] cosmos: a write beats what its region had seen, in the same second a
   expect(shown(lima, pune)).toBe("later");
 });
 
-test("[M65] pgactive: a deletion beats what had not seen it; else clocks decide, and not who knew of whom", () => {
+test("[M65] pgactive: a delete beats concurrent writes, and otherwise timestamps decide regardless of causality", () => {
   const [lima, pune] = pair("pgactive");
   pune.hear(lima.write(put("first"), 5000));
   lima.hear(pune.write(put("knows the first"), 4000));
@@ -103,7 +103,7 @@ test("[M65] pgactive: a deletion beats what had not seen it; else clocks decide,
   expect(shown(lima, pune)).toBe("inserted anew");
 });
 
-test("[M63] stamped by field: two fields do not conflict, one field does, and a deletion covers what is older", () => {
+test("[M63] per-field timestamps: only writes to the same field conflict, and a delete removes older fields", () => {
   const patch = (field: string, value: number): WriteOperation => ({ f: "patch", key: "x", field, value });
   const [lima, pune] = pair("active-directory", "field");
   lima.write(patch("mail", 1), 1000);
@@ -117,14 +117,14 @@ test("[M63] stamped by field: two fields do not conflict, one field does, and a 
   expect(shown(a, b)).toEqual({ phone: 3 });
   const lost = a.store.receipts().find(({ merge, op }) => merge === "lww" && op === "lima-1:1");
   expect(lost).toMatchObject({ outcome: "overwritten", unseen: true });
-  // By the whole key the later write takes the other field along.
+  // With per-key timestamps, the later write discards the other field.
   const [c, d] = pair("time");
   c.write(patch("mail", 1), 1000);
   d.write(patch("phone", 2), 2000);
   expect(shown(c, d)).toEqual({ phone: 2 });
 });
 
-test("[M60] every vendor's order is total: of any two writes the same one wins, and three make no circle", () => {
+test("[M60] every vendor's order is antisymmetric and transitive", () => {
   const side = fc.record({
     value: fc.constantFrom(
       null,

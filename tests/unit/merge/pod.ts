@@ -7,17 +7,17 @@ import { opIdOf, type SessionId, type SiteId } from "../../../lib/protocol/ids";
 import type { WriteOperation } from "../../../lib/protocol/operation";
 import type { ReplicatedOp } from "../../../lib/protocol/site/replicated-op";
 
-/** One site of a test pod: a store, its own wall clock, and every write it made. */
+/** A store under test. `made` lists its local writes, and `hear` applies remote ones. */
 export type TestSite = {
   readonly id: SiteId;
   readonly store: MergeStore;
   readonly made: ReplicatedOp[];
-  /** Writes at `wall` ms on this site's own clock, which a skew may have shifted. */
+  /** `wall` is the site's possibly skewed wall clock, in ms. */
   readonly write: (op: WriteOperation, wall?: number, served?: MergeRule, context?: Context) => ReplicatedOp;
   readonly hear: (...ops: readonly ReplicatedOp[]) => Applied[];
 };
 
-/** A site without network: tests carry its writes about. `index` decides its Yjs client id. */
+/** A site with no network: tests deliver its writes. `index` determines its Yjs client id. */
 export function testSite(
   name: string,
   index: number,
@@ -37,7 +37,7 @@ export function testSite(
       const opId = opIdOf(session, made.length + 1);
       const result = store.accept({ opId, session, op, wall, context, holders }, served);
       if (!result.ok) throw new Error(`${result.error.error}: ${result.error.why}`);
-      // Through JSON, as every wire and disk does.
+      // Round-trip through JSON, as on the wire or on disk.
       const op_ = JSON.parse(JSON.stringify(result.value.op)) as ReplicatedOp;
       made.push(op_);
       return op_;
@@ -46,7 +46,7 @@ export function testSite(
   };
 }
 
-/** Every site hears every write of every other. */
+/** Delivers each site's writes to all the others. */
 export function exchange(...sites: readonly TestSite[]): void {
   for (const from of sites) for (const to of sites) if (from !== to) to.hear(...from.made);
 }

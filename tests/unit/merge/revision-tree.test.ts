@@ -7,7 +7,7 @@ const put = (value: string): WriteOperation => ({ f: "put", key: "doc", value })
 const shown = ({ store }: TestSite) => store.read(rule, "doc");
 const pair = () => [testSite("lima", 0), testSite("pune", 1)] as const;
 
-test("[M50] the branch of more edits is shown everywhere, whichever is later; the other one is a conflict", () => {
+test("[M50] the longer branch wins regardless of time, and the other becomes a conflict", () => {
   const [lima, pune] = pair();
   lima.write(put("draft"), 1, rule);
   lima.write(put("second draft"), 2, rule);
@@ -22,7 +22,7 @@ test("[M50] the branch of more edits is shown everywhere, whichever is later; th
   expect(lost?.why).toContain("2 edits and this one has 1");
 });
 
-test("[M50] branches of equal length: the greater hash is shown, at every site the same", () => {
+test("[M50] every site picks the same winner between branches of equal length", () => {
   const [lima, pune] = pair();
   lima.write(put("a"), 1, rule);
   pune.write(put("b"), 1, rule);
@@ -32,7 +32,7 @@ test("[M50] branches of equal length: the greater hash is shown, at every site t
   expect(shown(lima).conflicts).toHaveLength(1);
 });
 
-test("[M51] equal edits of one revision are one revision", () => {
+test("[M51] identical edits of a revision collapse into one", () => {
   const [lima, pune] = pair();
   lima.write(put("same"), 1, rule);
   pune.write(put("same"), 2, rule);
@@ -41,12 +41,12 @@ test("[M51] equal edits of one revision are one revision", () => {
     expect(shown(site).value).toBe("same");
     expect(shown(site).conflicts).toBeUndefined();
   }
-  // The next edit is made upon both.
+  // The next edit has both as parents.
   pune.hear(lima.write(put("next"), 3, rule));
   for (const site of [lima, pune]) expect(shown(site)).toEqual({ ...shown(lima), beside: undefined });
 });
 
-test("[M52] a session that has not read the present revision is refused; one that knows nothing edits it", () => {
+test("[M52] a session with a stale context is rejected, and one with no context edits the winner", () => {
   const [lima, pune] = pair();
   lima.write(put("one"), 1, rule);
   const read = lima.store.context("doc");
@@ -54,13 +54,13 @@ test("[M52] a session that has not read the present revision is refused; one tha
   expect(() => lima.write(put("stale"), 3, rule, read)).toThrow("REVISION_CONFLICT");
   lima.write(put("three"), 4, rule, lima.store.context("doc"));
   expect(shown(lima).value).toBe("three");
-  // Replication refuses nothing: what another site accepted becomes a branch.
+  // A replicated write is never rejected, and becomes a branch instead.
   pune.write(put("elsewhere"), 5, rule, read);
   exchange(lima, pune);
   expect(shown(lima)).toMatchObject({ value: "three", conflicts: ["elsewhere"] });
 });
 
-test("[M52] what was there before there were many writers counts as read by every session", () => {
+test("[M52] seeded data counts as read by every session", () => {
   const lima = testSite("lima", 0);
   lima.store.seed([{ key: "doc", type: "register", value: "before", version: "s:1" }], { s: 1 });
   lima.write(put("after"), 1, rule, { pune: 3 });
@@ -68,14 +68,14 @@ test("[M52] what was there before there were many writers counts as read by ever
   expect(shown(lima).beside).toBeUndefined();
 });
 
-test("[M53] a conflict is settled by deleting what is shown, or by one edit upon all branches", () => {
+test("[M53] a conflict is resolved by deleting the winner or by one edit of all branches", () => {
   const [lima, pune] = pair();
   lima.write(put("a1"), 1, rule);
   lima.write(put("a2"), 2, rule);
   pune.write(put("b1"), 3, rule);
   exchange(lima, pune);
   pune.hear(lima.write({ f: "delete", key: "doc" }, 4, rule));
-  // What surprises people: the deletion brings the loser back.
+  // Deleting the winner exposes the losing branch.
   for (const site of [lima, pune]) expect(shown(site)).toMatchObject({ value: "b1" });
   lima.hear(pune.write(put("settled"), 5, rule, "held"));
   for (const site of [lima, pune]) {
@@ -86,7 +86,7 @@ test("[M53] a conflict is settled by deleting what is shown, or by one edit upon
   expect(shown(pune).value).toBeNull();
 });
 
-test("[M54] a revision that comes after the one made upon it is no leaf, in a write or in a copy", () => {
+test("[M54] a parent that arrives after its child is not a leaf, even after a snapshot", () => {
   const [lima, pune] = pair();
   const [oslo, rome] = [testSite("oslo", 2), testSite("rome", 3)];
   pune.hear(lima.write(put("parent"), 1, rule));
@@ -100,7 +100,7 @@ test("[M54] a revision that comes after the one made upon it is no leaf, in a wr
   }
 });
 
-test("[M50] a counter is one value each: both branches count, and one of them is shown", () => {
+test("[M50] concurrent increments create branches instead of adding up", () => {
   const [lima, pune] = pair();
   lima.write({ f: "increment", key: "doc", by: 2 }, 1, rule);
   pune.write({ f: "increment", key: "doc", by: 3 }, 1, rule);

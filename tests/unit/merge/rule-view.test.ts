@@ -1,7 +1,7 @@
 import { expect, test, vi } from "vitest";
 import { createRuleView, type ShownValue } from "@/lib/merge/rule-view";
 
-test("a key that is settled as absent leaves nothing to show, to digest or to look at later", () => {
+test("settling an absent key removes it from the values, the digest and the dirty set", () => {
   const show = vi.fn((): ShownValue => ({ value: 1, type: "counter", version: "pune.1:1" }));
   const view = createRuleView(show);
   const empty = view.digest();

@@ -7,7 +7,7 @@ const put = (value: string): WriteOperation => ({ f: "put", key: "cart", value }
 const shown = (site: ReturnType<typeof testSite>, rule: "siblings" | "siblings-vv" = "siblings") =>
   site.store.values(rule).cart;
 
-test("[M20] concurrent values stand side by side until a session that has read them writes one", () => {
+test("[M20] concurrent values stay siblings until a session that has read them writes", () => {
   const [lima, pune] = [testSite("lima", 0), testSite("pune", 1)];
   lima.write(put("milk"));
   pune.write(put("tea"));
@@ -18,7 +18,7 @@ test("[M20] concurrent values stand side by side until a session that has read t
   for (const site of [lima, pune]) expect(shown(site)).toBe("milk, tea");
 });
 
-test("[M21] A8: a put by a session that has read a part replaces that part; one vector for the key replaces nothing", () => {
+test("[M21] A8: a put replaces only the siblings it read, and a single version vector leaves a false sibling", () => {
   const site = testSite("lima", 0);
   site.write(put("v1"));
   const context = site.store.context("cart");
@@ -35,7 +35,7 @@ test("[M21] A8: a put by a session that has read a part replaces that part; one 
   expect(v1?.why).toBe("It was replaced by lima-1:3, whose client had read it.");
 });
 
-test("[M21] a write that had read another may come first: what it replaced does not come back", () => {
+test("[M21] a write that arrives after its replacement stays replaced", () => {
   const [lima, pune, oslo] = [testSite("lima", 0), testSite("pune", 1), testSite("oslo", 2)];
   pune.hear(lima.write(put("old")));
   const replacing = pune.write(put("new"), 2000, "siblings", pune.store.context("cart"));
@@ -45,7 +45,7 @@ test("[M21] a write that had read another may come first: what it replaced does 
   expect(oslo.store.digest("siblings")).toBe(pune.store.digest("siblings"));
 });
 
-test("[M22] blind puts pile up to twelve values, and no further; settling by hand replaces them all", () => {
+test("[M22] blind puts are capped at twelve siblings, and a manual resolution replaces them all", () => {
   const site = testSite("lima", 0);
   for (let n = 1; n <= limits.siblingsMost; n += 1) site.write(put(`v${n}`), n, "siblings", null);
   expect(() => site.write(put("one more"), 99, "siblings", null)).toThrow("TOO_MANY_SIBLINGS");
@@ -57,7 +57,7 @@ test("[M22] blind puts pile up to twelve values, and no further; settling by han
   expect(shown(site)).toBe("settled");
 });
 
-test("[M23] a delete takes what its site held; a value that it had not seen stays", () => {
+test("[M23] a delete removes local values, and a concurrent put survives", () => {
   const [lima, pune] = [testSite("lima", 0), testSite("pune", 1)];
   pune.hear(lima.write(put("old")));
   lima.write({ f: "delete", key: "cart" }, 2000, "siblings");
@@ -66,7 +66,7 @@ test("[M23] a delete takes what its site held; a value that it had not seen stay
   for (const site of [lima, pune]) expect(shown(site)).toBe("new");
 });
 
-test("[M23] a counter with several values is settled before it is counted on", () => {
+test("[M23] a counter with siblings rejects increments", () => {
   const [lima, pune] = [testSite("lima", 0), testSite("pune", 1)];
   lima.write({ f: "increment", key: "cart", by: 2 }, 1000, "siblings");
   pune.write({ f: "increment", key: "cart", by: 3 }, 1000, "siblings");
@@ -75,7 +75,7 @@ test("[M23] a counter with several values is settled before it is counted on", (
   expect(() => lima.write({ f: "increment", key: "cart", by: 1 }, 1001, "siblings")).toThrow("SIBLINGS");
 });
 
-test("[M24] settling by hand replaces what the site holds; what another site wrote meanwhile stands beside it", () => {
+test("[M24] a manual resolution replaces local siblings, and a concurrent write becomes a new one", () => {
   const [lima, pune] = [testSite("lima", 0), testSite("pune", 1)];
   lima.write(put("milk"));
   lima.write(put("tea"), 1001, "siblings", null);

@@ -7,7 +7,7 @@ import { limits } from "../../../lib/protocol/limits";
 import type { ReplicatedOp } from "../../../lib/protocol/site/replicated-op";
 import { exchange, testSite } from "./pod";
 
-/** A Yjs update that `client` makes in a document of its own. */
+/** Encodes the update that `client` makes to a fresh document. */
 function updateBy(client: number, change: (doc: Y.Doc) => void): string {
   const doc = new Y.Doc();
   doc.clientID = client;
@@ -15,12 +15,12 @@ function updateBy(client: number, change: (doc: Y.Doc) => void): string {
   return encodeBase64(Y.encodeStateAsUpdate(doc));
 }
 
-/** One honest put of `oregon`, of which a test spoils a part. */
+/** A valid put from Oregon with some fields overridden. */
 function put(spoiled: Partial<ReplicatedOp>): ReplicatedOp {
   return { ...testSite("oregon", 1).write({ f: "put", key: "x", value: 1 }), ...spoiled };
 }
 
-test("[M10] each kind of bad Yjs update is refused by name, and the other rules still take the write", () => {
+test("[M10] each kind of invalid Yjs update gets its error code, and other rules still apply the write", () => {
   const oregon = actorOf(1, 1);
   const nested = (doc: Y.Doc) => doc.getMap("register").set("x", new Y.Map());
   const alien = (doc: Y.Doc) => doc.getMap("elsewhere").set("x", 1);
@@ -44,7 +44,7 @@ test("[M10] each kind of bad Yjs update is refused by name, and the other rules 
   }
 });
 
-test("[M10] random bytes never throw out of the store", () => {
+test("[M10] random update bytes never make the store throw", () => {
   const { store, hear } = testSite("pune", 2);
   let seed = 1;
   for (let n = 1; n <= 500; n += 1) {
@@ -60,7 +60,7 @@ test("[M10] random bytes never throw out of the store", () => {
   expect(store.seen()).toEqual({ oregon: 500 });
 });
 
-test("[M10] a write under another site's place in the pod is refused, and this site's own place is taken", () => {
+test("[M10] a write that uses another site's pod index is rejected", () => {
   const { hear } = testSite("pune", 2);
   const forged = { kind: "refused", refusal: "ACTOR_FORGED" };
   expect(hear(put({ actor: actorOf(2, 9) }))).toEqual([forged]);
@@ -68,7 +68,7 @@ test("[M10] a write under another site's place in the pod is refused, and this s
   expect(hear(put({ origin: "lima" as SiteId }))).toEqual([forged]);
 });
 
-test("[M2] a repeat changes nothing and a gap is told apart, until what is missing has come", () => {
+test("[M2] duplicates are ignored, and a write after a gap is early until the gap is filled", () => {
   const [oregon, pune] = [testSite("oregon", 1), testSite("pune", 2)];
   const first = oregon.write({ f: "increment", key: "x", by: 1 });
   const second = oregon.write({ f: "increment", key: "x", by: 1 });
@@ -81,7 +81,7 @@ test("[M2] a repeat changes nothing and a gap is told apart, until what is missi
   expect(pune.store.values("crdt")).toEqual({ x: 2 });
 });
 
-test("[M1] a site that lost its disk writes as a new actor: nothing is taken for a repeat, nothing is lost", () => {
+test("[M1] a site with a lost disk writes as a new actor, so its writes are not treated as duplicates", () => {
   const pune = testSite("pune", 2);
   const before = testSite("oregon", 1, 1);
   before.write({ f: "increment", key: "x", by: 1 });
@@ -97,7 +97,7 @@ test("[M1] a site that lost its disk writes as a new actor: nothing is taken for
   }
 });
 
-test("[M12] the log gives exactly what is missing, and asks for a copy once it no longer can", () => {
+test("[M12] the log returns exactly the missing writes, or requires a snapshot once truncated", () => {
   const [oregon, pune] = [testSite("oregon", 1), testSite("pune", 2)];
   for (let n = 0; n < 10; n += 1) oregon.write({ f: "increment", key: "x", by: 1 });
   pune.hear(...oregon.made.slice(0, 7));
@@ -111,7 +111,7 @@ test("[M12] the log gives exactly what is missing, and asks for a copy once it n
   expect(pune.store.seen()).toEqual(oregon.store.seen());
 });
 
-test("[M12] what is missing comes in causal order, so that no write waits in the document for a later one", () => {
+test("[M12] missing writes are returned in causal order", () => {
   const [oregon, pune, lima] = [testSite("oregon", 1), testSite("pune", 2), testSite("lima", 3)];
   const made = [oregon, pune, oregon, pune].map((site, value) => {
     const { opId } = site.write({ f: "put", key: "x", value }, 100 - value);
@@ -122,7 +122,7 @@ test("[M12] what is missing comes in causal order, so that no write waits in the
   expect(missing === "copy" ? missing : missing.map(({ op }) => op.opId)).toEqual(made);
 });
 
-test("[M12] a copy merges: what only the receiver had stays, and both sides' losses get receipts", () => {
+test("[M12] merging a snapshot keeps local-only writes and issues receipts for losses", () => {
   const [oregon, pune] = [testSite("oregon", 1), testSite("pune", 2)];
   const lost = pune.write({ f: "put", key: "x", value: "pune" }, 100);
   pune.write({ f: "add", key: "tags", value: "p" }, 100);
@@ -144,7 +144,7 @@ test("[M12] a copy merges: what only the receiver had stays, and both sides' los
   }
 });
 
-test("[M11] data goes from one writer to many and back, versions, types and tombstones with it", () => {
+test("[M11] versions, types and tombstones survive a switch to active-active and back", () => {
   const keys = [
     { key: "r", type: "register", value: { a: 1 }, version: "s:1" },
     { key: "c", type: "counter", value: -4, version: "s:2" },
@@ -161,7 +161,7 @@ test("[M11] data goes from one writer to many and back, versions, types and tomb
   for (const { store } of [seed, other]) {
     for (const rule of ["lww", "lww-hlc", "crdt"] as const) expect(store.portable(rule)).toEqual(byName);
   }
-  // Whatever clock it carries, a later write wins over the data from before, and counts on from it.
+  // A new write builds on seeded data and beats it, whatever its timestamp.
   other.write({ f: "put", key: "r", value: "new" }, -5000);
   other.write({ f: "increment", key: "c", by: 1 }, -5000);
   seed.hear(...other.made);
@@ -170,7 +170,7 @@ test("[M11] data goes from one writer to many and back, versions, types and tomb
   expect(seed.store.receipts()).toEqual([]);
 });
 
-test("[M5] a site refuses more than its share of keys, tombstones included", () => {
+test("[M5] the key limit counts tombstones", () => {
   const { store, write } = testSite("pune", 0);
   const shadow = {};
   const keys = Array.from({ length: limits.keysPerSite }, (_, n) => {
@@ -194,7 +194,7 @@ test("[M9] receipts are bounded, the newest first", () => {
   expect(oregon.store.receipts()[0]?.key).toBe(`k${limits.receiptsKept - 1}`);
 });
 
-test("[M90] a full document takes no write that would make it grow, and every other rule goes on", () => {
+test("[M90] a full Yjs document accepts only deletes, and other rules are unaffected", () => {
   const most = limits.documentItems;
   onTestFinished(() => void Object.assign(limits, { documentItems: most }));
   // The real bound takes seconds to reach.
@@ -222,7 +222,7 @@ test("[M90] a full document takes no write that would make it grow, and every ot
   expect(oslo.store.values("crdt")).toEqual({ x1: "v19" });
 });
 
-test("[M15] a site that reads its journal back writes on where it was, also in the document", () => {
+test("[M15] replaying the journal resumes the site's stream and Yjs clock", () => {
   const before = testSite("pune", 0);
   before.write({ f: "increment", key: "n", by: 1 }, 1, "crdt");
   before.write({ f: "put", key: "x", value: "a" }, 2, "crdt", "held");
