@@ -11,21 +11,21 @@ import { createStreamSender } from "./stream-sender";
 import type { Timing } from "./timing";
 
 /**
- * Datagrams kept to be sent again over the relay if the direct path turns out to be dead. Beyond that number the
- * engines retransmit what they miss.
+ * Limit on datagrams retained for resending over the relay if the direct path proves dead. Engines recover any
+ * further losses.
  */
 const unheardMost = 256;
 
 /**
- * Takes messages to one peer over whatever path there is: the relay at once, the direct path while
- * it is open. Both ends choose for themselves, and may change at any moment; streams do not notice.
+ * Transport to one peer. Starts on the relay and uses the direct path while it is open. Each end chooses
+ * independently and may switch at any time without disturbing the stream lane.
  */
 export type Carrier = {
-  /** A datagram that no path can take now is dropped, and counted. */
+  /** A datagram that no path can accept is dropped and counted. */
   readonly send: (lane: Lane, port: FramePort, payload: Uint8Array) => void;
-  /** Forgets what is under way on the stream lane: the link was cut. */
+  /** Discards data in flight when the link is cut. */
   readonly reset: () => void;
-  /** The same, and counts as not heard until the peer's next frame, so that users see the loss. */
+  /** Resets the stream and marks the peer as down until its next frame, so that callers notice the loss. */
   readonly abandon: () => void;
   /** Starts (true) or tears down and refuses (false) the direct path. */
   readonly setPlugged: (plugged: boolean) => void;
@@ -38,7 +38,7 @@ export type Carrier = {
    * were suspended, so silence proves nothing.
    */
   readonly beat: (isLate: boolean) => void;
-  /** The peer has been heard lately. */
+  /** True if a frame arrived from the peer recently. */
   readonly isHeard: () => boolean;
   readonly path: () => { readonly via: LinkVia; readonly relayReason: string | null };
   readonly waitingBytes: () => number;
@@ -49,25 +49,25 @@ type CarrierEvents = {
   readonly onMessage: (lane: Lane, port: FramePort, payload: Uint8Array) => void;
   /** The peer's carrier has restarted, so both streams begin again. What was in flight is lost. */
   readonly onLost: () => void;
-  /** `isHeard()` or `path()` may say something else now. */
+  /** `isHeard()` or `path()` may have changed. */
   readonly onChange: () => void;
 };
 
 export type CarrierOptions = {
   readonly peer: Peer;
   readonly timing: Timing;
-  /** Rising numbers of the mesh: the carrier takes them for itself and for its streams. */
+  /** The mesh's counter, used for carrier instances and stream epochs. */
   readonly nextNumber: () => number;
   readonly relay: Relay;
-  /** Makes the direct path; null where this browser has no WebRTC. */
+  /** Creates the direct path. Null without WebRTC, or for a relay-only peer. */
   readonly openDirect: ((events: DirectEvents) => DirectPath) | null;
   readonly onSignal: (signal: Signal) => void;
   readonly count: (error: string) => void;
 };
 
 /**
- * Creates the carrier to one incarnation of one site. `stamp` is the version of the faults known
- * here; a message whose stamp `isDead` was killed by a cut and is neither delivered nor acknowledged.
+ * Creates the carrier to one incarnation of a site. `stamp` returns the local fault version. A message whose stamp
+ * `isDead` was lost in a cut and is neither delivered nor acknowledged.
  */
 export function createCarrier(
   options: CarrierOptions & {
@@ -80,7 +80,7 @@ export function createCarrier(
   const instance = options.nextNumber();
   const presence = createPresence(timing, peer.relayed === undefined ? silenceMs : relayedSilenceMs);
   const ack = createOwedAck(timing, () => sayHere(false));
-  /** Datagrams said on the direct path since the peer was last heard on it, in their order. */
+  /** Datagrams sent on the direct path since the last frame received on it. */
   let unheard: Uint8Array<ArrayBuffer>[] = [];
   let isClosed = false;
 
@@ -146,7 +146,7 @@ export function createCarrier(
     return direct?.isOpen() === true && !(hearing.isQuiet() && relay.isReachable());
   }
 
-  /** The direct path is not used any more: what may have been lost on it goes over the relay. */
+  /** Resends over the relay whatever the direct path may have lost. */
   function sayAgain(): void {
     for (const datagram of unheard) relay.send(peer, "replication", datagram);
     unheard = [];
@@ -256,15 +256,14 @@ export function createCarrier(
   };
 }
 
-/** Received fragments are acknowledged after this pause at the latest, or after so many. */
+/** Delayed acknowledgement: sent after this delay or `ackEvery` fragments, whichever comes first. */
 const ackPauseMs = 20;
 const ackEvery = 16;
 
-/** The acknowledgement that is owed for what has been received. */
 type OwedAck = {
-  /** One more fragment has come. */
+  /** Records a received fragment. */
   readonly owe: () => void;
-  /** It has been sent, or never will be. */
+  /** Clears the pending acknowledgement once it is sent or abandoned. */
   readonly settled: () => void;
 };
 
@@ -285,27 +284,27 @@ function createOwedAck(timing: Timing, send: () => void): OwedAck {
   };
 }
 
-/** Nothing heard for this long: the peer is not there, or the path is dead though it looks open. */
+/** After this much silence the peer, or a path that looks open, is presumed dead. */
 export const silenceMs = 5_000;
 /**
- * The same for two sites without a direct path, whose heartbeats are rare (`relayedBeats`). The lab server pings
- * both, and reports within 7 s who is gone.
+ * Timeout for relay-only peers, whose heartbeats are rare (`relayedBeats`). The lab server pings both ends and
+ * reports a failure within 7 s.
  */
 const relayedSilenceMs = 70_000;
 
-/** Whether the peer's carrier is there, and which instance of it: a later one has a higher number. */
+/** Tracks the liveness and instance number of the peer's carrier. */
 type Presence = {
-  /** What a frame of that instance means: `old` is ignored, `anew` has begun both streams again. */
+  /** Classifies a frame's instance: `old` is ignored, and `anew` means the peer restarted both streams. */
   readonly meet: (instance: number) => "old" | "known" | "anew";
   readonly heard: () => void;
-  /** The peer has been heard lately. */
+  /** True if a frame arrived within the timeout. */
   readonly isHeard: () => boolean;
-  /** Counts as not heard until its next frame. */
+  /** Marks the peer as down until its next frame. */
   readonly forget: () => void;
 };
 
 function createPresence(timing: Timing, silentMost: number): Presence {
-  /** The peer's instance, a number that rises; 0 before its first frame. */
+  /** Increases when the peer's carrier restarts. 0 before its first frame. */
   let theirs = 0;
   let heardAt = Number.NEGATIVE_INFINITY;
   return {

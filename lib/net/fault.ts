@@ -5,23 +5,22 @@ import { limits } from "../protocol/limits";
 import type { Lane } from "./link";
 import type { Timing } from "./timing";
 
-/** First retransmission of a lost `stream` message; each further one doubles it, as TCP's timer does. */
+/** Initial retransmission timeout on the `stream` lane. Doubles on each loss, as in TCP. */
 const retransmitMs = 200;
-/** After this many losses in a row the message arrives all the same: 25.4 s late. */
+/** After this many consecutive losses the message is delivered anyway, 25.4 s late. */
 const retransmissions = 7;
 /** How long a reordered datagram is held back for later ones to overtake it. */
 const reorderHoldMs = 50;
-/** A datagram that would wait longer than this behind a narrow link is dropped, as a full router queue does. */
+/** A datagram that would queue longer than this behind a bandwidth limit is tail-dropped. */
 const bottleneckQueueMs = 5_000;
 
-/** True where nothing at all gets through: cut, pulled, or every message lost. */
+/** True if the link is cut, pulled or has 100% loss. */
 export function isSilent(condition: LinkCondition): boolean {
   return condition.cut || condition.pulled || condition.lossPct === 100;
 }
 
 const aspects = Object.keys(healthyLink) as (keyof LinkCondition)[];
 
-/** True where both say the same about a link. */
 export function isSameCondition(a: LinkCondition, b: LinkCondition): boolean {
   return a === b || aspects.every((aspect) => a[aspect] === b[aspect]);
 }
@@ -32,22 +31,22 @@ export function isSameCondition(a: LinkCondition, b: LinkCondition): boolean {
  */
 export type FaultModel = {
   /**
-   * What becomes of a message offered now: the time each copy arrives (ms on the caller's clock),
-   * or nothing where it dies. On `stream` there is one copy, in order, and loss is only delay.
+   * Returns the arrival time of each copy of a message (ms on the caller's clock), or none if it is lost. The
+   * `stream` lane delivers one copy, in order, and turns loss into delay.
    */
   readonly offer: (nowMs: number, lane: Lane) => readonly number[];
-  /** Puts another condition in force; a silent one raises the generation. */
+  /** Changes the condition. Going silent increments the generation. */
   readonly set: (nowMs: number, condition: LinkCondition) => void;
-  /** The latest arrival that the present condition allows for what is already on its way. */
+  /** The latest arrival time that the current condition allows for messages in flight. */
   readonly latest: (nowMs: number) => number;
-  /** A message offered under an older generation died on the way: the link has been cut since. */
+  /** Messages offered in an earlier generation were lost to a cut. */
   readonly generation: () => number;
 };
 
-/** What is decided by chance about one message, each by a draw of its own. */
+/** Index of each independent random draw for a message. */
 const draws = { loss: 0, duplicate: 1, reorder: 2, transit: 3, secondTransit: 4, retransmission: 5 } as const;
 
-/** One direction as it stands, and what it has carried. */
+/** Mutable state of one direction. */
 type Direction = {
   readonly chance: Keyed;
   condition: LinkCondition;
@@ -58,7 +57,7 @@ type Direction = {
   streamAt: number;
 };
 
-/** Creates the model of a healthy direction. `name` keys its chance: every draw of every message is its own. */
+/** Creates the model of a healthy direction. `seed` and `name` key its random draws. */
 export function createFaultModel(seed: number, name: string): FaultModel {
   const link: Direction = {
     chance: keyed(seed, name),
@@ -124,25 +123,25 @@ function happens({ chance, offered }: Direction, pct: number, draw: number): boo
   return pct > 0 && chance.unit(offered, draw) * 100 < pct;
 }
 
-/** One transit time; jitter is spread evenly to both sides of the delay. */
+/** Samples a transit time, with uniform jitter on both sides of the delay. */
 function transitMs({ chance, condition, offered }: Direction, draw: number): number {
   const { delayMs, jitterMs } = condition;
   if (jitterMs === 0) return delayMs;
   return Math.max(0, delayMs + jitterMs * (2 * chance.unit(offered, draw) - 1));
 }
 
-/** The fault layer of one direction at work: messages go in, and come out when and if the model says. */
+/** Delays, drops and duplicates one direction's messages according to a `FaultModel`. */
 export type FaultPipe<T> = {
   /**
-   * Sends a message; a healthy pipe with nothing in it hands it on within this call. Returns how
-   * many copies are on their way or there: 0 when it died at once.
+   * Sends a message, synchronously if the pipe is healthy and empty. Returns the number of copies scheduled or
+   * delivered, 0 if it was dropped.
    */
   readonly offer: (lane: Lane, bytes: number, message: T) => number;
-  /** Puts another condition in force. Returns true when that cut the link and killed what was on its way. */
+  /** Changes the condition. Returns true if that cut the link and dropped the messages in flight. */
   readonly set: (condition: LinkCondition) => boolean;
-  /** Kills everything on its way. */
+  /** Drops all messages in flight. */
   readonly clear: () => void;
-  /** Bytes on their way. */
+  /** Bytes in flight. */
   readonly pendingBytes: () => number;
 };
 
@@ -198,7 +197,7 @@ export function createFaultPipe<T>(options: {
     timer = null;
   }
 
-  /** A link that got better brings forward what is on its way: nobody waits out a delay that is gone. */
+  /** Reschedules messages in flight so that they do not wait out a delay that has been removed. */
   function hasten(): void {
     const latest = model.latest(timing.now());
     const held = flights;

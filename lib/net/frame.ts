@@ -2,12 +2,12 @@ import { err, ok, type Result } from "../kernel/result";
 import { limits } from "../protocol/limits";
 import type { Port } from "./link";
 
-/** Ports of frames: the two of `Link`, and the link's own probes. */
+/** The two `Link` ports, plus one for the link's RTT probes. */
 export type FramePort = Port | "link";
 
 /**
- * One message on the wire between two ends of a link. `instance` numbers the sender's link object
- * and rises when it is made anew. `stamp` is the version of the faults the sender knew when it sent.
+ * A link's wire format. `instance` increases when the sender recreates its carrier. `stamp` is the sender's fault
+ * version at send time.
  */
 export type Frame =
   /** A whole `replication` message. */
@@ -21,7 +21,10 @@ export type Frame =
       readonly last: boolean;
       readonly payload: Uint8Array;
     })
-  /** "I am here, and of your stream `epoch` I have everything before fragment `next`." `asks` wants one back. */
+  /**
+   * Heartbeat and cumulative acknowledgement of the fragments before `next` in stream `epoch`. `asks` requests a
+   * reply.
+   */
   | (FrameHead & {
       readonly kind: "ack";
       readonly epoch: number;
@@ -30,7 +33,6 @@ export type Frame =
     });
 type FrameHead = { readonly instance: number; readonly stamp: number };
 
-/** Why bytes were not taken for a frame. */
 export type FrameError = "frame-too-short" | "frame-too-long" | "frame-version" | "frame-kind" | "frame-port";
 
 const wireVersion = 0xf1;
@@ -39,12 +41,12 @@ const kinds = ["datagram", "stream", "ack"] as const;
 const ports = ["engine", "page", "link"] as const;
 const flagBit = 1;
 
-/** The most payload that one frame carries. */
+/** Maximum payload per frame. */
 export const framePayloadBytes = limits.frameBytes - headBytes;
 
 const nothing = new Uint8Array(0);
 
-/** Writes a frame: 20 bytes of head (version, kind, port, flag, instance, stamp, epoch, number), then the payload. */
+/** Encodes a 20-byte header (version, kind, port, flag, instance, stamp, epoch, number), then the payload. */
 export function encodeFrame(frame: Frame): Uint8Array<ArrayBuffer> {
   const payload = frame.kind === "ack" ? nothing : frame.payload;
   const bytes = new Uint8Array(headBytes + payload.length);
@@ -68,7 +70,7 @@ export function encodeFrame(frame: Frame): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/** Reads a frame from bytes that anybody may have made. The payload is a view into them. */
+/** Decodes a frame from untrusted bytes. The payload is a view into them. */
 export function decodeFrame(bytes: Uint8Array): Result<Frame, FrameError> {
   if (bytes.length > limits.frameBytesMax) return err("frame-too-long");
   if (bytes.length < headBytes) return err("frame-too-short");

@@ -1,24 +1,24 @@
 import type { Timing } from "./timing";
 
-/** A direct path that has been silent for this long is probed … */
+/** A direct path is probed after this much silence. */
 const askAfterMs = 500;
-/** … and given up for the relay if no answer comes within this time. */
+/** Traffic falls back to the relay if the probe is not answered in this time. */
 const answerMs = 500;
 
 /**
  * A failure detector for a direct path that still looks open: a firewall may begin to drop its packets at any moment.
  */
 export type Hearing = {
-  /** The path has opened; it is watched from now on. */
+  /** Starts monitoring a newly opened path. */
   readonly begin: () => void;
-  /** A frame has come over it. */
+  /** Records a received frame. */
   readonly heard: () => void;
   readonly end: () => void;
   readonly isQuiet: () => boolean;
   readonly silentMs: () => number;
 };
 
-/** `ask` sends a probe over the path; `onTurned` is called after every change of `isQuiet()`. */
+/** `ask` sends a probe over the path. `onQuietChange` is called whenever `isQuiet()` changes. */
 export function createHearing(options: {
   readonly timing: Timing;
   readonly ask: () => void;

@@ -6,21 +6,21 @@ import type { SiteId } from "../protocol/ids";
  */
 export type Lane = "replication" | "stream";
 
-/** Who a message is for at the other end: the engine, or the shared page's y-webrtc. */
+/** A message's recipient: the engine, or the shared page's y-webrtc. */
 export type Port = "engine" | "page";
 
-/** Which way a pair's frames go. */
+/** The transport that a link currently uses. */
 export type LinkVia = "direct" | "turn" | "relay" | "memory";
 export type LinkStatus = "up" | "connecting" | "cut" | "pulled";
 
-/** What a person is told about one link. */
+/** Link status for display. */
 export type LinkInfo = {
   readonly to: SiteId;
   readonly status: LinkStatus;
   readonly via: LinkVia;
   /** Smoothed round trip in ms; null before the first measurement. */
   readonly rttMs: number | null;
-  /** Why it is on the relay, in words; null when it is not. */
+  /** User-facing reason for using the relay, or null if it is not used. */
   readonly relayReason: string | null;
 };
 
@@ -39,15 +39,15 @@ export type Link = {
 export type Peer = {
   readonly site: SiteId;
   readonly incarnation: number;
-  /** Why there shall be no direct path to it; absent where there may be one. */
+  /** If set, the peer is relay-only, for this user-facing reason. */
   readonly relayed?: string | undefined;
 };
 
 /** All links of one site. The engine and the shared page see only this. */
 export type Mesh = {
   /**
-   * The pod's other seats that are present now. Links to others are closed and no longer listed,
-   * without an event; one whose peer comes back is reported like a new one.
+   * Sets the peers that are currently present. Other links are closed and unlisted without an event. A returning peer
+   * is reported as new.
    */
   readonly setPeers: (peers: readonly Peer[]) => void;
   readonly send: (to: SiteId, lane: Lane, port: Port, payload: Uint8Array) => void;

@@ -1,15 +1,15 @@
 import { Manager, type ManagerOptions, NodeWebSocket, NodeXHR } from "socket.io-client";
 import { socketPath } from "../protocol/lab/wire";
 
-/** What all connections of a page know of the network that they go through. */
+/** Network behaviour learned by, and shared between, all of a page's connections. */
 export type Network = {
   /** Some proxies let a WebSocket neither open nor fail. Behind one, HTTP long polling is tried first. */
   swallowsWebSockets: boolean;
 };
 
 /**
- * A WebSocket that stays silent for so many turns of a timer is given up, sooner where there is no other connection
- * yet. Turns are counted, not time: a page that was suspended then still handles what has arrived.
+ * WebSocket handshake timeout, longer for an upgrade than for a first connection. Counted in timer ticks so that a
+ * suspended page can still process what has arrived.
  */
 const turnMs = 500;
 const turns = 4;
@@ -18,9 +18,8 @@ const turnsBeside = 20;
 const betterWayMs = 30_000;
 
 /**
- * One connection (a Socket.IO Manager) to the lab server at `url`. Its address names the lab, so that with several
- * servers it is led to the one that has it. It gets through whether a network carries WebSockets, refuses or swallows
- * them, and changes to one in place, unnoticed by whoever uses it, once the network carries them.
+ * Creates a Socket.IO Manager for the lab server at `url`. The query names the lab so that a cluster can route to its
+ * owner. Falls back to long polling if WebSockets fail or hang, and upgrades transparently once they work.
  */
 export function createManager(
   url: string,
@@ -32,7 +31,7 @@ export function createManager(
     path: socketPath,
     query: { lab },
     ...(parser === undefined ? {} : { parser }),
-    /** Read anew at every connecting. */
+    /** Re-evaluated on every connection attempt. */
     get transports() {
       return network.swallowsWebSockets ? [NodeXHR, WebSocket] : [WebSocket, NodeXHR];
     },

@@ -5,11 +5,11 @@ import { createFaultPipe, type FaultPipe, isSilent } from "./fault";
 import type { Lane, LinkInfo, LinkStatus, Mesh, MeshEvents, Peer, Port } from "./link";
 import type { Timing } from "./timing";
 
-/** Sites of one process joined by their fault layers alone: the pod of `/solo`, and tests. */
+/** An in-process network with fault injection and no real transport. */
 type MemoryNetwork = {
-  /** Joins a site; its mesh reaches every other joined incarnation that it names as a peer. */
+  /** Adds a site. Its mesh reaches the joined incarnations that it lists as peers. */
   readonly join: (self: Peer, events: MeshEvents) => Mesh;
-  /** Puts the pod's faults in force at every site at once. */
+  /** Applies the fault state to all sites at once. */
   readonly setFaults: (faults: FaultState) => void;
 };
 
@@ -40,7 +40,7 @@ export function createMemoryNetwork(options: {
     for (const deliver of landed.splice(0)) deliver();
   }
 
-  /** The member at the other end, if it also has a road to this incarnation. */
+  /** The peer's member, if it also has a link to this incarnation. */
   function otherEnd(member: Member, to: Peer): Member | null {
     const other = members.get(to.site);
     const back = other?.roads.get(member.self.site);

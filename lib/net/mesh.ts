@@ -9,28 +9,27 @@ import { createDirectPath } from "./rtc";
 import { createSiteLink, type SiteLink } from "./site-link";
 import type { Timing } from "./timing";
 
-/** How often each link says "I am here". A beat later than twice this means that the page slept. */
+/** Heartbeat interval. A gap of more than twice this means the page was suspended. */
 const beatMs = 1_000;
 
 /**
- * A peer that left the list keeps its link for so long while that is direct and alive: it may only
- * have lost the server for a moment, or the server may be starting again.
+ * Grace period for a working direct link to a peer that left the list. The peer may only have lost the server
+ * briefly, or the server may be restarting.
  */
 const absenceMs = 15_000;
 
-/** The mesh of a live tab: WebRTC where it can be had, the relay where not. */
+/** The mesh of a live tab: WebRTC where possible, otherwise the relay. */
 export type SiteMesh = Mesh & {
   /**
-   * Puts the pod's faults in force; versions older than the last are ignored. Call it with the present faults no
-   * later than the first `setPeers`: a frame carries the version that its sender knows, and one from before the end
-   * of a cut is dropped as lost in that cut.
+   * Applies the pod's fault state, ignoring older versions. Call it no later than the first `setPeers`: frames carry
+   * the sender's fault version, and one stamped before a cut ended is dropped.
    */
   readonly setFaults: (faults: FaultState) => void;
-  /** Takes a signal that the server says comes from this incarnation of that site. */
+  /** Handles a WebRTC signal. The server vouches for `from`. */
   readonly signal: (from: Peer, signal: Signal) => void;
   /** Bytes accepted for this site and not yet handed to the network. */
   readonly bufferedBytes: (to: SiteId) => number;
-  /** Counts of what was dropped, by the error's name. */
+  /** Drop counts by error name. */
   readonly dropped: () => Readonly<Record<string, number>>;
 };
 
@@ -41,7 +40,7 @@ export type MeshOptions = {
   /** Makes a peer connection with the lab's ICE servers; null where the browser has no WebRTC. */
   readonly makePeerConnection: (() => RTCPeerConnection) | null;
   readonly timing: Timing;
-  /** Of the fault layer's randomness. */
+  /** Seed for the fault layer. */
   readonly seed: number;
   readonly events: MeshEvents;
 };
@@ -53,7 +52,7 @@ export type MeshOptions = {
 export function createMesh(options: MeshOptions): SiteMesh {
   const { self, timing } = options;
   const links = new Map<SiteId, SiteLink>();
-  /** Peers with a link that are not in the list now, and since when. */
+  /** Linked peers missing from the peer list, with the time they left it. */
   const absent = new Map<SiteId, number>();
   const dropped: Record<string, number> = {};
   const permits = createPermits(timing);

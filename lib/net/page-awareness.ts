@@ -2,7 +2,7 @@ import { type Awareness, encodeAwarenessUpdate, removeAwarenessStates } from "y-
 import * as Y from "yjs";
 import type { SiteId } from "../protocol/ids";
 
-/** What a tab says of itself to the others on the page, in y-protocols' awareness. */
+/** A tab's presence state in the y-protocols awareness protocol. */
 export type AwarenessState = Readonly<Record<string, unknown>>;
 
 const cityChars = 40;
@@ -38,17 +38,17 @@ export function editorsOf(awareness: Awareness): string[] {
     .sort();
 }
 
-/** The own presence alone, as an awareness update. */
+/** Encodes only the local presence as an awareness update. */
 export function ownPresence(awareness: Awareness): Uint8Array {
   return encodeAwarenessUpdate(awareness, [awareness.clientID]);
 }
 
-/** Says the own presence anew: a peer that dropped it takes it again only with a higher clock. */
+/** Republishes the local presence. A peer that dropped it accepts it again only with a higher clock. */
 export function renewPresence(awareness: Awareness): void {
   awareness.setLocalState(awareness.getLocalState());
 }
 
-/** Takes a lost site off the page at once; y-protocols alone would show it for half a minute. */
+/** Removes a disconnected site's presence without waiting for the 30 s y-protocols timeout. */
 export function dropPresence(awareness: Awareness, site: SiteId): void {
   const lost = [...awareness.getStates()].filter(
     ([id, state]) => id !== awareness.clientID && state.site === site,

@@ -1,20 +1,19 @@
-/** Both ends answer for themselves, so nothing of a description ever travels: any text will do. */
+/** Placeholder. Each end answers its own offer, so the SDP is never sent. */
 const sdp = "v=0\r\n";
 
-/** The one end of a Link's `stream` lane that simple-peer takes for a data channel. */
+/** Presents one end of a Link's `stream` lane to simple-peer as a data channel. */
 export type FacadeChannel = {
-  /** Hands in what came over the link. Kept until the channel is open: the peer may be up first. */
+  /** Delivers bytes from the link. Buffers them until the channel opens, since the peer may be ready first. */
   readonly deliver: (bytes: Uint8Array) => void;
-  /** What `peerOpts` of y-webrtc gets. */
+  /** The value for y-webrtc's `peerOpts`. */
   readonly peerOptions: unknown;
 };
 
 type ChannelState = "connecting" | "open" | "closed";
 
 /**
- * A peer connection with one data channel, as far as simple-peer 9.11.1 looks: connected as soon as
- * it has been "answered". `send` carries the bytes. The answer that simple-peer waits for is
- * `facadeAnswer`.
+ * Fakes as much of a peer connection and data channel as simple-peer 9.11.1 uses. It connects on receiving
+ * `facadeAnswer`. Outgoing bytes go to `send`.
  */
 export function createFacade(send: (bytes: Uint8Array) => void): FacadeChannel {
   const early: Uint8Array[] = [];
@@ -81,7 +80,7 @@ export function createFacade(send: (bytes: Uint8Array) => void): FacadeChannel {
       open();
     },
     addIceCandidate: async () => undefined,
-    // Without a selected pair simple-peer asks again every 100 ms for ever.
+    // Without a selected pair, simple-peer polls every 100 ms indefinitely.
     getStats: async () => [
       { type: "transport", id: "t", selectedCandidatePairId: "p" },
       { type: "candidate-pair", id: "p", localCandidateId: "l", remoteCandidateId: "r" },
@@ -91,7 +90,7 @@ export function createFacade(send: (bytes: Uint8Array) => void): FacadeChannel {
     close: () => channel.close(),
   };
 
-  // Called with `new`, which gives the object that a function returns.
+  // Called with `new`, which yields the returned object.
   function giveConnection() {
     return connection;
   }
@@ -109,5 +108,5 @@ function same(given: object): object {
   return given;
 }
 
-/** What an end of a facade tells its own simple-peer in place of the other side. */
+/** The answer passed to the local simple-peer on behalf of the remote end. */
 export const facadeAnswer = { type: "answer", sdp };

@@ -12,17 +12,17 @@ import * as Y from "yjs";
 import type { AwarenessState } from "./page-awareness";
 
 /**
- * What y-webrtc puts on a connection, as far as it must be known here: to check what comes in (y-webrtc
- * throws on malformed bytes, in the middle of a stream's event) and to choose what goes out.
+ * A y-webrtc message, parsed just enough to filter outgoing traffic and validate incoming traffic. y-webrtc would
+ * throw inside a stream event on malformed bytes.
  */
 export type PageMessage =
-  /** "This is what I have": a state vector; the answer is what is missing. */
+  /** A state vector, requesting missing updates. */
   | { readonly kind: "sync-step-1" }
-  /** The answer to it. */
+  /** The missing updates. */
   | { readonly kind: "sync-step-2" }
-  /** An edit as it happens. */
+  /** A live edit. */
   | { readonly kind: "update" }
-  /** Presence of some clients; null is a client that went. */
+  /** Presence updates. A null state means the client left. */
   | {
       readonly kind: "awareness";
       readonly clients: readonly { readonly id: number; readonly state: AwarenessState | null }[];
@@ -32,7 +32,7 @@ const sync = 0;
 const awareness = 1;
 const clientsMax = 64;
 
-/** Reads one message of y-webrtc 10.3.0; null when it is not well formed. Updates are not looked into. */
+/** Parses a y-webrtc 10.3.0 message, or returns null if it is malformed. Update contents are not checked. */
 export function parsePageMessage(bytes: Uint8Array): PageMessage | null {
   const decoder = createDecoder(bytes);
   try {
@@ -45,7 +45,7 @@ export function parsePageMessage(bytes: Uint8Array): PageMessage | null {
         return null;
     }
   } catch {
-    // Any way of being malformed ends here: bytes that are too few, text that is no JSON, a bad state vector.
+    // Truncated input, invalid JSON or an invalid state vector.
     return null;
   }
 }
@@ -72,7 +72,7 @@ function parseAwareness(decoder: Decoder): PageMessage | null {
   return hasContent(decoder) ? null : { kind: "awareness", clients };
 }
 
-/** "This is what I have", to be answered by what is missing here. */
+/** Encodes the local state vector as a request for missing updates. */
 export function syncStep1(doc: Y.Doc): Uint8Array {
   return encode((encoder) => {
     writeVarUint(encoder, sync);

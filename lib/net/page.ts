@@ -22,31 +22,31 @@ export type PageDocument = {
   readonly undoManager: Y.UndoManager;
 };
 
-/** Length of the name that an end gives to one opening of it. */
+/** Maximum length of the connection id in an `open` frame. */
 const openingChars = 32;
 
-/** First byte of what travels between two pages. */
+/** The first byte of each frame between pages. */
 const frameTypes = { open: 0, data: 1 } as const;
 
-/** The pod's collaborative text in one tab: y-webrtc and Yjs as anyone would use them, over our links. */
+/** One tab's replica of the pod's collaborative text: stock y-webrtc and Yjs over the lab's links. */
 export type SharedPage = {
   readonly text: () => string;
-  /** Everything that this page knows, for one that is opened in its place. */
+  /** The full document state, for a replacement page to `merge`. */
   readonly state: () => Uint8Array;
   readonly merge: (state: Uint8Array) => void;
   readonly document: PageDocument;
   /** The other cities that have a cursor on the page. */
   readonly editors: () => readonly string[];
-  /** A link came up (again): both sides compare what they have, as y-webrtc does on connecting. */
+  /** Opens a connection to the peer, which triggers y-webrtc's initial sync. */
   readonly onLinkUp: (peer: SiteId) => void;
   /**
-   * A link went down. Unless it was `cut`, the peer may have died after telling only some sites of
-   * its last edits, so the others are asked what they have.
+   * Closes the connection. Unless the link was `cut`, the peer may have crashed mid-broadcast, so the page resyncs
+   * with the remaining peers.
    */
   readonly onLinkDown: (peer: SiteId, cut: boolean) => void;
-  /** Takes what the peer's page sent. Anything malformed, or said in another's name, is dropped and counted. */
+  /** Handles a frame from a peer. Malformed or forged frames are dropped and counted. */
   readonly receive: (peer: SiteId, bytes: Uint8Array) => void;
-  /** Called after the text or a cursor changed. Returns what ends it. */
+  /** Listens for text and cursor changes. Returns an unsubscribe function. */
   readonly subscribe: (listener: () => void) => () => void;
   readonly close: () => void;
 };
@@ -64,11 +64,10 @@ export type SharedPageOptions = {
 type Conn = { readonly conn: WebrtcConn; readonly channel: FacadeChannel };
 
 /**
- * Opens the page. y-webrtc runs unmodified with no signalling and a room name of its own (so that
- * BroadcastChannel, which would heal a partition behind the lab's back, has no second member); each
- * link is given to it as a peer connection. y-webrtc passes on every update it receives, which
- * would carry edits round a cut: here each tab sends its own edits and its own presence only, and
- * what a site missed comes when a link opens. Never rejects.
+ * Opens the page. y-webrtc runs unmodified, without signalling, and gets each link as a peer connection. The room
+ * name is unique so that BroadcastChannel cannot sync across a partition. y-webrtc's forwarding of remote updates
+ * would bypass a cut link, so each tab sends only its own edits and presence, and catches up when a link opens. Never
+ * rejects.
  */
 export async function createSharedPage(options: SharedPageOptions): Promise<SharedPage> {
   const { site, send, count } = options;
@@ -77,13 +76,13 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
   doc.clientID = options.clientId;
   const text = doc.getText("page");
   const conns = new Map<SiteId, Conn>();
-  /** The last opening that each peer has told of. */
+  /** The latest connection id announced by each peer. */
   const theirOpenings = new Map<SiteId, string>();
   const listeners = new Set<() => void>();
   let openings = 0;
-  /** The update being told to the connections came from another site. */
+  /** True if the update being broadcast came from another site. */
   let isPassingOn = false;
-  // Registered before y-webrtc's own handler, so that this is known when that one sends.
+  // Registered before y-webrtc's handler, so the flag is set when that handler sends.
   doc.on("update", (_update: Uint8Array, origin: unknown) => {
     isPassingOn = origin === provider.room;
   });
@@ -113,7 +112,7 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
     sendFrame(peer, frameTypes.data, bytes);
   }
 
-  /** What y-webrtc wants to say to a peer, less what it says in the name of others. */
+  /** Filters y-webrtc's output down to this tab's own updates and presence. */
   function sendOwn(peer: SiteId, bytes: Uint8Array): void {
     const message = parsePageMessage(bytes);
     if (message === null || (message.kind === "update" && isPassingOn)) return;
@@ -143,19 +142,19 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
     if (open === undefined) return;
     conns.delete(peer);
     room.webrtcConns.delete(peer);
-    // y-webrtc removes a closed connection by the peer's id, and so late that it would remove its successor.
+    // y-webrtc later removes the closed connection by peer id, which would remove its replacement.
     open.conn.remotePeerId = `${peer}#closed`;
     open.conn.destroy();
   }
 
-  /** A peer that opens its end once more may have missed edits, and have made some that we missed. */
+  /** Resyncs when a peer reopens its end, since either side may have missed edits. */
   function opened(peer: SiteId, opening: string): void {
     const before = theirOpenings.get(peer);
     theirOpenings.set(peer, opening);
     if (before !== undefined && before !== opening && conns.has(peer)) open(peer);
   }
 
-  /** A peer speaks for itself alone: its presence names its own site. */
+  /** A peer may publish presence only for its own site. */
   function isForged(peer: SiteId, message: PageMessage): boolean {
     if (message.kind !== "awareness") return false;
     return message.clients.some(({ id, state }) => {
@@ -204,7 +203,7 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
     close() {
       listeners.clear();
       for (const peer of [...conns.keys()]) shut(peer);
-      // Takes the provider and the awareness with it.
+      // Also destroys the provider and the awareness.
       doc.destroy();
     },
   };
@@ -217,7 +216,7 @@ function hasBadCursor(message: PageMessage, doc: Y.Doc): boolean {
   );
 }
 
-/** Names one opened page: other labs in this browser may hold a site of the same name and incarnation. */
+/** Random, because another lab in this browser may have a site with the same name and incarnation. */
 function uniqueName(): string {
   return crypto.getRandomValues(new Uint32Array(2)).join("-");
 }

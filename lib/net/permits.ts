@@ -1,6 +1,6 @@
 import type { Timing } from "./timing";
 
-/** Sustained rate at which one tab may create peer connections, and how many at once. */
+/** Sustained rate and burst size for creating peer connections in one tab. */
 const perSecond = 5;
 const burst = 20;
 
@@ -9,9 +9,9 @@ const burst = 20;
  * ones until they are collected.
  */
 export type Permits = {
-  /** Takes a permit: 0 when granted, else ms until it is worth asking again. */
+  /** Returns 0 if a permit was granted, otherwise the ms to wait before retrying. */
   readonly take: () => number;
-  /** The browser refused one: nobody gets any for `ms`. */
+  /** Suspends permits for `ms` after the browser refuses a connection. */
   readonly pause: (ms: number) => void;
 };
 

@@ -3,12 +3,14 @@ import type { SiteId } from "../protocol/ids";
 import { planes, type RelayedFrame } from "../protocol/lab/wire";
 import { limits } from "../protocol/limits";
 
-/** Before each frame: the length of the site's name (1 byte), the name, the incarnation and the length (4 bytes each). */
+/**
+ * Per-frame header, excluding the name itself: name length (1 byte), site name, incarnation (4) and frame length (4).
+ */
 const headBytes = 9;
 
 /**
- * Socket.IO's parser, except that relayed frames are one message on the wire: Socket.IO sends one for each, and
- * another that says where they belong. (Classes, because that is the parser's seam.)
+ * Extends Socket.IO's parser to send a batch of frames as one binary message, instead of one per frame plus a
+ * placeholder packet. The parser API requires classes.
  */
 export class RelayEncoder extends Encoder {
   override encode(packet: Packet): unknown[] {
@@ -30,14 +32,13 @@ export class RelayDecoder extends Decoder {
 
 export const relayParser = { Encoder: RelayEncoder, Decoder: RelayDecoder };
 
-/** Gathers the frames of one moment. A write of a leader of forty is 27 frames, and 27 more come back. */
+/** Batches frames sent in the same tick. With forty sites, one write relays 27 frames and 27 replies. */
 export type Bundler = {
   readonly add: (frame: RelayedFrame) => void;
-  /** Sends what is gathered, if anything is. */
   readonly flush: () => void;
 };
 
-/** `soon` runs something when the present moment is over: nothing waits for company that may not come. */
+/** `soon` schedules the flush for the end of the current tick, so batching adds no delay. */
 export function createBundler(
   send: (frames: readonly RelayedFrame[]) => void,
   soon: (run: () => void) => unknown,
@@ -83,7 +84,7 @@ function pack(frames: readonly RelayedFrame[]): Uint8Array {
   return packed;
 }
 
-/** None where the bytes end too early: whoever hears that takes it for malformed. */
+/** Returns no frames for truncated input, which the receiver treats as malformed. */
 function unpack(packed: Uint8Array): readonly RelayedFrame[] {
   const view = new DataView(packed.buffer, packed.byteOffset);
   const frames: RelayedFrame[] = [];

@@ -8,29 +8,29 @@ import type { Timing } from "./timing";
 
 export type RelayEvents = {
   readonly onFrame: (from: Peer, frame: Uint8Array) => void;
-  /** The relay came within reach, or went out of it. */
+  /** The relay socket connected or disconnected. */
   readonly onReachable: (reachable: boolean) => void;
   /** The socket can take more. */
   readonly onDrain: () => void;
 };
 
-/** The way round for pairs without a direct path: the lab server passes their frames on, unread. */
+/** Fallback for peers without a direct path: the lab server forwards their frames without parsing them. */
 export type Relay = {
   readonly isReachable: () => boolean;
-  /** False when it cannot be taken now; `onDrain` or `onReachable` follows. */
+  /** Returns false if the socket is full or disconnected. `onDrain` or `onReachable` follows. */
   readonly send: (to: Peer, lane: Lane, frame: Uint8Array<ArrayBuffer>) => boolean;
-  /** Everything taken has been handed to the network. */
+  /** True if the send buffer is empty. */
   readonly isIdle: () => boolean;
   readonly close: () => void;
 };
 export type OpenRelay = (events: RelayEvents, timing: Timing) => Relay;
 
-/** A server that refused may do so only until it has met the seat; socket.io itself does not ask again. */
+/** The server may refuse until the seat has registered, and Socket.IO does not retry a refusal. */
 const refusedPauseMs = 1_000;
 
 /**
- * A relay over the lab's `/relay` namespace at `url` (an origin). Its connection is its own, so
- * that bulk data cannot delay heartbeats. `auth` is asked at every connecting.
+ * A relay over the `/relay` namespace at the origin `url`. It has its own connection so that bulk data cannot delay
+ * heartbeats. `auth` is called on each connection attempt.
  */
 export function relayOverSocket(
   url: string,
@@ -43,7 +43,7 @@ export function relayOverSocket(
     const socket: Socket<RelayWireEvents> = manager.socket(planes.relay, {
       auth: (give: (proof: object) => void) => give(auth()),
     });
-    /** Handed to the socket since it last had nothing to write. */
+    /** Bytes written since the socket last drained. */
     let queuedBytes = 0;
     socket.on("connect", () => {
       queuedBytes = 0;
@@ -58,7 +58,7 @@ export function relayOverSocket(
       retryIfRefused();
     });
     socket.on("connect_error", retryIfRefused);
-    /** Nobody asks again while a retry of socket.io's own is under way (`active`). */
+    /** Does nothing while Socket.IO is already reconnecting (`active`). */
     function retryIfRefused(): void {
       cancelRetry?.();
       cancelRetry = socket.active ? null : timing.after(refusedPauseMs, () => socket.connect());
@@ -71,7 +71,7 @@ export function relayOverSocket(
     return {
       isReachable: () => socket.connected,
       send(to, lane, frame) {
-        // An unconnected socket would keep frames without bound and send them long after.
+        // A disconnected socket would buffer frames without bound and send them when they are stale.
         if (!socket.connected || queuedBytes > limits.linkQueueBytes) return false;
         // Datagrams give way to streams.
         if (lane === "replication" && queuedBytes > limits.linkQueueBytes / 2) return false;

@@ -4,7 +4,7 @@ import { limits } from "../protocol/limits";
 import type { Lane } from "./link";
 import type { Timing } from "./timing";
 
-/** What one try at a peer connection tells its owner. `onDead` comes at most once and ends it. */
+/** Events of a connection attempt. `onDead` fires at most once and is final. */
 export type AttemptEvents = {
   readonly onSignal: (signal: Signal) => void;
   readonly onOpen: () => void;
@@ -13,14 +13,14 @@ export type AttemptEvents = {
   readonly onDrain: () => void;
 };
 
-/** One numbered try: one `RTCPeerConnection` with its two channels, from offer to death. */
+/** One numbered connection attempt: the lifetime of an `RTCPeerConnection` and its two channels. */
 export type Attempt = Pick<Channels, "send" | "bufferedBytes"> & {
   readonly number: number;
-  /** Starts the exchange, at the initiator. */
+  /** Starts negotiation. Initiator only. */
   readonly offer: () => void;
-  /** Takes a signal of this attempt from the other side. */
+  /** Handles a signal from the peer. */
   readonly accept: (signal: Exclude<Signal, { type: "want" }>) => void;
-  /** Sends every signal of this attempt again: the other side was not there yet. */
+  /** Resends all signals, for a peer that was not listening yet. */
   readonly repeat: () => void;
   readonly isAnswered: () => boolean;
   /** Whether the chosen pair of candidates goes through a TURN server. */
@@ -29,8 +29,8 @@ export type Attempt = Pick<Channels, "send" | "bufferedBytes"> & {
 };
 
 /**
- * A description waits for this machine's candidates up to the one that the lab's STUN responder sees, and no longer than
- * this. What stands in it needs no message of its own: a tab that meets a whole class handles a quarter as many.
+ * Maximum time to hold a description while waiting for a server-reflexive candidate. Candidates included in the SDP
+ * need no separate signal, which cuts signalling to a quarter when joining a full class.
  */
 const gatherMs = 60;
 
@@ -83,14 +83,14 @@ export function createAttempt(
     isSaid = true;
   }
 
-  /** The browser's refusals end the attempt, not the page. */
+  /** Turns a WebRTC error into a failed attempt instead of an unhandled rejection. */
   function untilRefused(work: Promise<void>): void {
     work.catch((error: unknown) => die(`the browser reported a WebRTC error: ${String(error)}`));
   }
 
   pc.onicecandidate = ({ candidate }) => {
     if (candidate === null || candidate.type === "srflx") enoughFound();
-    // What was found before the description has gone out stands in it.
+    // Candidates gathered before the description is sent are included in it.
     if (!isSaid || candidate === null || candidate.candidate === "") return;
     const { candidate: text, sdpMid, sdpMLineIndex } = candidate;
     say({ type: "candidate", attempt: number, candidate: text, sdpMid, sdpMLineIndex });
@@ -117,7 +117,7 @@ export function createAttempt(
   };
 }
 
-/** What is read of the entries of `getStats`. */
+/** The `getStats` fields used here. */
 type StatsEntry = {
   readonly id: string;
   readonly selectedCandidatePairId?: string;
@@ -126,9 +126,9 @@ type StatsEntry = {
   readonly candidateType?: string;
 };
 
-/** Whether the pair of candidates in use goes through a TURN server; what cannot be read counts as direct. */
+/** Whether the selected candidate pair uses TURN. False if the statistics are unavailable. */
 async function isThroughTurn(pc: RTCPeerConnection): Promise<boolean> {
-  // Statistics take the browser some milliseconds, just while it builds the other paths. Few labs have TURN at all.
+  // Skip `getStats` if possible: it takes milliseconds while other paths are being set up, and few labs use TURN.
   const candidates = `${pc.localDescription?.sdp}${pc.remoteDescription?.sdp}`;
   if (!candidates.includes(" typ relay")) return false;
   const stats = await pc.getStats().catch(() => null);
@@ -142,14 +142,14 @@ async function isThroughTurn(pc: RTCPeerConnection): Promise<boolean> {
   return ends.some((id) => byId.get(id ?? "")?.candidateType === "relay");
 }
 
-/** Candidates kept until the description they belong to has arrived. */
+/** Maximum candidates buffered before the remote description is set. */
 const earlyCandidates = 64;
 
-/** What the other side has said of itself in one attempt. */
+/** Applies the peer's description and ICE candidates. */
 type Remote = {
-  /** Takes its description, once, and its candidates; rejects where the browser refuses. */
+  /** Ignores a repeated description. Rejects if the browser refuses it. */
   readonly accept: (signal: Exclude<Signal, { type: "want" }>) => Promise<void>;
-  /** Its description has come; a repeated one is not taken twice. */
+  /** True once the remote description has arrived. */
   readonly isDescribed: () => boolean;
 };
 
@@ -168,7 +168,7 @@ function createRemote(pc: RTCPeerConnection, isClosed: () => boolean): Remote {
     for (const candidate of waiting) await add(candidate);
   }
 
-  /** A candidate that this browser cannot use is no loss: others follow, or the watchdog ends the attempt. */
+  /** An unusable candidate is ignored: others follow, or the attempt times out. */
   async function add(candidate: RTCIceCandidateInit): Promise<void> {
     if (!isClosed()) await pc.addIceCandidate(candidate).catch(() => undefined);
   }
@@ -195,19 +195,19 @@ function createRemote(pc: RTCPeerConnection, isClosed: () => boolean): Remote {
   };
 }
 
-/** A channel that has drained to this asks for more. */
+/** `onDrain` fires when a channel's buffer falls to this size. */
 const lowWaterBytes = limits.linkQueueBytes / 4;
 
-/** The two channels of one peer connection, one a lane. */
+/** The two data channels of a peer connection, one per lane. */
 type Channels = {
   /** False when the channel cannot take it now; `onDrain` follows. */
   readonly send: (lane: Lane, frame: Uint8Array<ArrayBuffer>) => boolean;
   readonly bufferedBytes: () => number;
-  /** No event of theirs is told any more. */
+  /** Removes all event handlers. */
   readonly mute: () => void;
 };
 
-/** Opens them on a fresh connection. They are negotiated by number, so that no side waits to hear of them. */
+/** Opens pre-negotiated channels, so neither side waits for an in-band announcement. */
 function openChannels(
   pc: RTCPeerConnection,
   events: {
@@ -238,7 +238,7 @@ function openChannels(
     channel.onclose = () => events.onDead("the direct connection was closed");
     channel.onerror = () => events.onDead("the direct connection reported an error");
     channel.onmessage = ({ data }) => {
-      // Text is no frame: an empty one is, and is counted where frames are read.
+      // Text is invalid. Pass an empty frame so that the decoder counts the error.
       events.onFrame(data instanceof ArrayBuffer ? new Uint8Array(data) : new Uint8Array(0));
     };
     channel.onopen = () => {
@@ -257,7 +257,7 @@ function openChannels(
         channel.send(frame);
         return true;
       } catch {
-        // The channel began to close, or its queue is full: the same as not taking it.
+        // The channel is closing or its queue is full.
         return false;
       }
     },

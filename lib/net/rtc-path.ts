@@ -4,34 +4,34 @@ import { type Attempt, type AttemptEvents, createAttempt } from "./rtc-attempt";
 import type { Timing } from "./timing";
 
 /**
- * An attempt that has not opened by then is given up: 4 s at first, doubled up to 16 s. A crowd of tabs
- * on one slow machine may need longer, and giving up together would only make the same crowd again.
+ * Connection timeout: 4 s, doubling up to 16 s. Many tabs on a slow machine may need longer, and retrying together
+ * would recreate the overload.
  */
 const firstPatienceMs = 4_000;
 const longPatienceMs = 16_000;
-/** Pauses between attempts: 250 ms, doubled up to 8 s; where nothing helps, one try in 30 s. */
+/** Backoff between attempts: 250 ms, doubling up to 8 s, then 30 s after repeated failures. */
 const firstPauseMs = 250;
 const longPauseMs = 8_000;
 const hopelessAfter = 8;
 const hopelessPauseMs = 30_000;
-/** A connection that lived this long starts the pauses afresh when it dies. */
+/** A connection that stays up this long resets the backoff. */
 const settledMs = 10_000;
 /** Chromium frees dead connections when it collects garbage, about every 20 s. */
 const tooManyPauseMs = 30_000;
 
-/** Makes a peer connection; throws where the browser refuses one more. */
+/** Throws if the browser's connection limit is reached. */
 export type MakePeerConnection = () => RTCPeerConnection;
 
-/** Peer connections of which the first is ready before it is needed. */
+/** A peer connection factory whose first connection is created in advance. */
 export type PeersAhead = {
   readonly make: MakePeerConnection;
-  /** Lets go of the first one if nobody has taken it. */
+  /** Closes the prewarmed connection if it is unused. */
   readonly close: () => void;
 };
 
 /**
- * Makes a first connection at once and has it gather its candidates. For the first one a browser sets up all of WebRTC,
- * and a page that has just opened waits for the server meanwhile.
+ * Creates one connection immediately and starts ICE gathering, so the browser initialises WebRTC while the page is
+ * still waiting for the server.
  */
 export function makeAhead(make: MakePeerConnection): PeersAhead {
   let first: RTCPeerConnection | null = null;
@@ -39,7 +39,7 @@ export function makeAhead(make: MakePeerConnection): PeersAhead {
     first = make();
     first.setConfiguration({ ...first.getConfiguration(), iceCandidatePoolSize: 1 });
   } catch {
-    // Whoever needs a connection meets the refusal again.
+    // The error recurs, and is handled, when a connection is needed.
   }
   function take(): RTCPeerConnection | null {
     const taken = first;
@@ -56,7 +56,7 @@ export type DirectEvents = {
   readonly onClosed: () => void;
   readonly onFrame: (bytes: Uint8Array) => void;
   readonly onDrain: () => void;
-  /** `via()` or `reason()` says something else now. */
+  /** `via()` or `reason()` changed. */
   readonly onChange: () => void;
 };
 
@@ -65,26 +65,26 @@ export type DirectPathOptions = {
   readonly make: MakePeerConnection;
   readonly permits: Permits;
   readonly timing: Timing;
-  /** Rising numbers for attempts, shared by all paths of a tab so that a new path continues them. */
+  /** Attempt counter shared by all of a tab's paths, so that numbers keep increasing when a path is recreated. */
   readonly nextNumber: () => number;
   readonly events: DirectEvents;
 };
 
 export type State =
   | { readonly name: "stopped" }
-  /** Until a timer: a pause, a permit to wait for, or at the answerer an offer that may never come. */
+  /** Waiting on a timer for backoff, for a permit or (at the answerer) for an offer. */
   | { readonly name: "waiting"; readonly cancel: () => void }
   | { readonly name: "building"; readonly attempt: Attempt; readonly cancel: () => void }
   | { readonly name: "open"; readonly attempt: Attempt; readonly sinceMs: number };
 
-/** One path as it is built, dies and is built again. */
+/** State of a direct path across connection attempts. */
 export type Path = {
   readonly options: DirectPathOptions;
   state: State;
   failures: number;
   /** The highest attempt seen; signals of older ones are dropped. */
   lastAttempt: number;
-  /** The newest offer and what came after it, while a permit for its connection is awaited. */
+  /** The latest offer and its candidates, buffered while waiting for a permit. */
   held: Exclude<Signal, { type: "want" }>[];
   isTurn: boolean;
   reason: string;
@@ -103,7 +103,7 @@ export function createPath(options: DirectPathOptions): Path {
   };
 }
 
-/** Ends whatever is under way. */
+/** Cancels any timer and closes any connection. */
 export function leave(path: Path): void {
   const { state, options } = path;
   const { timing, events } = options;
@@ -114,7 +114,7 @@ export function leave(path: Path): void {
   if (state.name === "open") events.onClosed();
 }
 
-/** Tries to have a path: the initiator by an offer, the other by asking for one. */
+/** The initiator sends an offer, and the answerer requests one. */
 export function seek(path: Path): void {
   if (path.options.isInitiator) begin(path);
   else ask(path);
@@ -127,14 +127,14 @@ export function fail(path: Path, why: string): void {
   wait(path, pauseMs(path.failures), seek);
 }
 
-/** The answerer's way to begin: an offer should follow, or it asks again. */
+/** Requests an offer, and retries if none arrives. */
 function ask(path: Path): void {
   wait(path, patienceMs(path.failures) + pauseMs(path.failures), ask);
   path.failures += 1;
   path.options.events.onSignal({ type: "want", attempt: path.lastAttempt });
 }
 
-/** The initiator's way to begin. Every attempt's number is higher than any either side has seen. */
+/** Starts an attempt at the initiator, numbered higher than any that either side has seen. */
 export function begin(path: Path): void {
   const number = () => {
     path.lastAttempt = Math.max(path.options.nextNumber(), path.lastAttempt + 1);
@@ -143,7 +143,7 @@ export function begin(path: Path): void {
   build(path, number, begin)?.offer();
 }
 
-/** Answers the newest offer held, with the candidates that came after it. */
+/** Answers the buffered offer and applies its candidates. */
 export function answer(path: Path): void {
   const attempt = build(path, () => path.lastAttempt, answer);
   if (attempt === null) return;
@@ -152,7 +152,7 @@ export function answer(path: Path): void {
   for (const signal of signals) attempt.accept(signal);
 }
 
-/** Makes one attempt, or waits for a permit and calls `again`. */
+/** Creates an attempt, or waits for a permit and calls `retry`. */
 function build(path: Path, number: () => number, again: (path: Path) => void): Attempt | null {
   const { make, permits, timing } = path.options;
   const permitMs = permits.take();

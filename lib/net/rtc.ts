@@ -3,29 +3,29 @@ import type { Signal } from "../protocol/lab/wire";
 import type { Lane } from "./link";
 import { answer, begin, createPath, type DirectPathOptions, fail, leave, type Path, seek } from "./rtc-path";
 
-/** Signals held while a permit for the connection they are for is awaited. */
+/** Maximum signals buffered while waiting for a connection permit. */
 const heldSignals = 65;
 
-/** The direct path to one peer: builds it, watches it, builds it again. */
+/** The WebRTC connection to one peer, with automatic reconnection. */
 export type DirectPath = {
-  /** Begins, or begins again after `stop`. */
+  /** May be called again after `stop`. */
   readonly start: () => void;
   /** Closes the connection at once and refuses another, as a pulled cable does. */
   readonly stop: () => void;
-  /** It looks open but nothing comes through: make another. */
+  /** Replaces a connection that looks open but carries nothing. */
   readonly rebuild: (why: string) => void;
   readonly signal: (signal: Signal) => void;
   readonly isOpen: () => boolean;
   readonly via: () => "direct" | "turn";
-  /** Why there is no direct path now, in words. */
+  /** User-facing reason why there is no direct path. */
   readonly reason: () => string;
   readonly send: (lane: Lane, frame: Uint8Array<ArrayBuffer>) => boolean;
   readonly bufferedBytes: () => number;
 };
 
 /**
- * Creates a stopped path. One side, the initiator, numbers the attempts and makes the offers; the
- * other can only ask for one (`want`), so two offers never meet.
+ * Creates a stopped path. Only the initiator numbers attempts and sends offers. The other side can only request one
+ * (`want`), which rules out glare.
  */
 export function createDirectPath(options: DirectPathOptions): DirectPath {
   const path = createPath(options);
@@ -53,7 +53,7 @@ export function createDirectPath(options: DirectPathOptions): DirectPath {
   };
 }
 
-/** Offers are the answerer's to take, answers and wishes the initiator's. */
+/** Ignores signals that do not fit this side's role. */
 function take(path: Path, signal: Signal): void {
   const { isInitiator } = path.options;
   switch (signal.type) {
@@ -74,7 +74,7 @@ function take(path: Path, signal: Signal): void {
   }
 }
 
-/** The answerer wants another try. What it has not yet answered is only repeated, not made anew. */
+/** Resends the pending offer if the answerer has not seen it, and otherwise starts a new attempt. */
 function wanted(path: Path, theirLast: number): void {
   const { state } = path;
   if (state.name !== "building" && state.name !== "open") return;

@@ -7,29 +7,29 @@ import { type FramePort, framePayloadBytes } from "./frame";
 import type { Lane, Link, LinkInfo, LinkStatus, MeshEvents } from "./link";
 import type { Timing } from "./timing";
 
-/** More than this waiting on one link is given up whole, as a connection that times out. */
+/** Above this backlog the link discards everything queued, like a connection that times out. */
 const heldBytesMax = 64 * 1024 * 1024;
 
 /**
- * Between two sites without a direct path only one heartbeat in so many is sent. A class of forty has about a
- * thousand such links, and all their heartbeats would cost the server more than the lesson itself.
+ * Relay-only links send one in this many heartbeats. A class of forty has about a thousand such links, whose
+ * heartbeats would otherwise dominate the server's load.
  */
 export const relayedBeats = 120;
 
-/** A link of the mesh: `Link` for its users, the rest for the mesh that feeds it. */
+/** A `Link` plus the methods that the mesh uses to drive it. */
 export type SiteLink = Link &
   Pick<Carrier, "signal" | "relayFrame" | "relayReachable" | "relayDrained" | "beat"> & {
     readonly incarnation: number;
     readonly setFaults: (faults: FaultState) => void;
-    /** Reports its state again, as of a link just made. */
+    /** Reports the current state again, as for a new link. */
     readonly announce: () => void;
   };
 
 type Message = { readonly lane: Lane; readonly port: FramePort; readonly payload: Uint8Array };
 
 /**
- * Creates the link to one incarnation of one site: the fault layer above a carrier, and the account
- * of it for people. It does nothing before the first `setFaults`.
+ * Creates the link to one incarnation of a site: a fault layer over a carrier, with status reporting. Idle until the
+ * first `setFaults`.
  */
 export function createSiteLink(
   options: CarrierOptions & {
@@ -43,7 +43,7 @@ export function createSiteLink(
   let back = healthyLink;
   let faultVersion = 0;
   /**
-   * The fault version of the last cut. It has killed all messages that are stamped with this version or an older one.
+   * The latest fault version in which the inbound direction was cut. Messages stamped with it or earlier are dropped.
    */
   let deadStamp = -1;
   let isClosed = false;
@@ -169,22 +169,22 @@ export function createSiteLink(
   };
 }
 
-/** A fresh sample moves the smoothed round trip by an eighth, as TCP's does (RFC 6298). */
+/** Smoothing factor for the round-trip time, as in TCP (RFC 6298). */
 const gain = 1 / 8;
 const probeBytes = 9;
 
-/** Measures a link's round trip through its fault layers: what is shown is what messages meet. */
+/** Measures round-trip time through the fault layers, so it includes injected latency. */
 type Probe = {
-  /** Sends one question. */
+  /** Sends a ping. */
   readonly ask: () => void;
-  /** Takes a question or an answer from the other side; false when it is neither. */
+  /** Handles a ping or pong. Returns false if it is invalid. */
   readonly receive: (payload: Uint8Array) => boolean;
   /** Smoothed ms, null before the first answer. */
   readonly rttMs: () => number | null;
   readonly forget: () => void;
 };
 
-/** Creates a probe; `send` carries 9 bytes: question (0) or answer (1), and the asker's time. */
+/** The payload is 9 bytes: ping (0) or pong (1), then the ping's send time. */
 function createProbe(options: {
   readonly timing: Timing;
   readonly send: (payload: Uint8Array) => void;

@@ -2,26 +2,26 @@ import { limits } from "../protocol/limits";
 import type { FramePort } from "./frame";
 import type { Fragment } from "./stream-sender";
 
-/** Why a fragment or a whole message was given up. */
+/** Why a fragment or message was dropped. */
 export type StreamError = "stream-window" | "stream-message-too-large" | "stream-port-changed";
 
-/** Fragments may arrive early by this many, or this many bytes, while a slower path brings the missing ones. */
+/** Limits of the reorder buffer, which fills while a slower path delivers the missing fragments. */
 const earlyFragments = 16_384;
 const earlyBytes = 2 * 1024 * 1024;
 
 /**
- * The receiving half of a `stream` lane: puts fragments in order and messages together. A stream of
- * a higher number ends the one before it, with what was half received.
+ * The receiving half of a `stream` lane: reorders fragments and reassembles messages. A higher epoch discards any
+ * partial message.
  */
 export type StreamReceiver = {
   readonly receive: (fragment: Fragment) => void;
-  /** What to acknowledge: of stream `epoch`, everything before `next`. */
+  /** The cumulative acknowledgement: all fragments of stream `epoch` before `next`. */
   readonly progress: () => { readonly epoch: number; readonly next: number };
 };
 
 type Assembly = { readonly port: FramePort; readonly parts: Uint8Array[]; bytes: number; spoilt: boolean };
 
-/** Creates a receiver that has heard nothing. Its memory is bounded whatever arrives. */
+/** Memory use is bounded for any input. */
 export function createStreamReceiver(options: {
   readonly deliver: (port: FramePort, payload: Uint8Array) => void;
   readonly count: (error: StreamError) => void;
@@ -47,7 +47,7 @@ export function createStreamReceiver(options: {
       options.count("stream-window");
       return;
     }
-    // A copy: the frame it came in may be a view into something larger.
+    // Copy, because the payload may be a view into a larger buffer.
     early.set(fragment.seq, { ...fragment, payload: fragment.payload.slice() });
     earlyHeld += fragment.payload.length;
   }
@@ -62,7 +62,7 @@ export function createStreamReceiver(options: {
     if (!held.spoilt) options.deliver(held.port, joined(held));
   }
 
-  /** A spoilt message keeps no bytes and is passed over to its last fragment, so that the stream goes on. */
+  /** An invalid (`spoilt`) message is skipped to its last fragment so that the stream can continue. */
   function add(held: Assembly, fragment: Fragment): void {
     if (held.spoilt) return;
     held.bytes += fragment.payload.length;

@@ -1,10 +1,10 @@
 import { type FramePort, framePayloadBytes } from "./frame";
 import type { Timing } from "./timing";
 
-/** Patience without any progress before everything unacknowledged is sent again; doubled each time. */
+/** Initial retransmission timeout, doubled each time it expires without progress. */
 const resendMs = 1_000;
 const resendMsMax = 8_000;
-/** Bytes that may be on the wire unacknowledged: the path's buffers are not ours to fill. */
+/** Send window: the maximum unacknowledged bytes, so that the path's buffers do not fill up. */
 const windowBytes = 1024 * 1024;
 
 /** One fragment of a message, numbered within its stream. */
@@ -17,9 +17,8 @@ export type Fragment = {
 };
 
 /**
- * The sending half of a `stream` lane: numbers fragments and keeps them until the other side has
- * them, so that no change of path loses, doubles or swaps a message (go-back-N with cumulative
- * acknowledgements).
+ * The sending half of a `stream` lane: go-back-N with cumulative acknowledgements, so that switching paths never
+ * loses, duplicates or reorders a message.
  */
 export type StreamSender = {
   /** Takes a message of any size; `payload` must not change afterwards. */
@@ -27,19 +26,19 @@ export type StreamSender = {
   readonly acknowledged: (epoch: number, next: number) => void;
   /** Sends what the window and the path allow. Call it when the path can take more. */
   readonly pump: () => void;
-  /** The path died with what was on it: everything unacknowledged goes again. */
+  /** Retransmits all unacknowledged fragments after a path failure. */
   readonly resend: () => void;
-  /** Forgets everything and begins a stream of a higher number: the link was cut. */
+  /** Discards everything and starts a new epoch when the link is cut. */
   readonly reset: () => void;
   /** Bytes not yet handed to the path. */
   readonly waitingBytes: () => number;
-  /** Bytes kept in all: waiting and unacknowledged. */
+  /** Unsent plus unacknowledged bytes. */
   readonly heldBytes: () => number;
 };
 
 /**
- * Creates a sender. `nextEpoch` gives rising numbers; `transmit` hands a fragment to the path and
- * says whether it took it; `isIdle` tells that the path has put everything on the wire.
+ * `nextEpoch` returns increasing numbers. `transmit` returns whether the path accepted a fragment. `isIdle` is true
+ * when the path's send buffer is empty.
  */
 export function createStreamSender(options: {
   readonly timing: Timing;
@@ -49,7 +48,7 @@ export function createStreamSender(options: {
 }): StreamSender {
   let epoch = options.nextEpoch();
   let fragments: Fragment[] = [];
-  /** Number of `fragments[0]`; everything before it has arrived. */
+  /** Sequence number of `fragments[0]`. All earlier fragments are acknowledged. */
   let base = 0;
   /** Index in `fragments` of the next one to transmit. */
   let cursor = 0;
@@ -66,7 +65,7 @@ export function createStreamSender(options: {
   function stalled(): void {
     cancelTimer = null;
     patienceMs = Math.min(patienceMs * 2, resendMsMax);
-    // What still waits in the path's own buffer is late, not lost.
+    // Data still in the path's send buffer is delayed rather than lost.
     if (options.isIdle()) rewind();
     else watch();
   }

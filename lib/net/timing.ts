@@ -1,8 +1,8 @@
-/** Time as everything in this folder sees it: injected, so that tests and the simulator own it. */
+/** An injectable clock and timer, so that tests and the simulator control time. */
 export type Timing = {
-  /** Monotonic ms; never goes back. */
+  /** Monotonic time in ms. */
   readonly now: () => number;
-  /** Runs `run` once, `ms` from now or later, never inside this call. Returns what cancels it. */
+  /** Calls `run` once after at least `ms`, never synchronously. Returns a cancel function. */
   readonly after: (ms: number, run: () => void) => () => void;
 };
 

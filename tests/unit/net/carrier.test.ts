@@ -5,7 +5,7 @@ import type { DirectEvents } from "@/lib/net/rtc-path";
 import type { SiteId } from "@/lib/protocol/ids";
 import { createVirtualTiming } from "./virtual-timing";
 
-/** Two carriers with two ways between them: a direct path that a network may begin to block, and the relay. */
+/** Two carriers joined by a fake relay and a direct path that can be blocked. */
 function openPair(apartMs = 0) {
   const timing = createVirtualTiming();
   const network = { blocksUdp: false, hasRelay: true, relayed: 0, tripMs: 5 };
@@ -70,7 +70,7 @@ function openPair(apartMs = 0) {
 const say = (text: string) => new TextEncoder().encode(text);
 
 test.each([0, 250, 500, 750])(
-  "when a network begins to block the direct path, the relay carries within 1.1 s what was said meanwhile, and hands back when it lives (beats %i ms apart)",
+  "a blocked direct path fails over to the relay within 1.1 s without loss, and fails back (heartbeats %i ms apart)",
   (apartMs) => {
     const { timing, network, arrived, a } = openPair(apartMs);
     timing.advance(3_010 + apartMs);
@@ -88,7 +88,7 @@ test.each([0, 250, 500, 750])(
   },
 );
 
-test("tabs that are busy for 0.4 s again and again never leave their direct path", () => {
+test("repeated 0.4 s stalls do not trigger a relay fallback", () => {
   const { timing, network, a } = openPair(500);
   for (let n = 0; n < 60; n += 1) {
     network.tripMs = 400;
@@ -100,7 +100,7 @@ test("tabs that are busy for 0.4 s again and again never leave their direct path
   expect(network.relayed).toBe(0);
 });
 
-test("one that was busy for longer is spoken to over the relay until its next word, and hears everything once", () => {
+test("a longer stall uses the relay until the peer responds, and stream messages arrive once", () => {
   const { timing, network, arrived, a } = openPair();
   timing.advance(3_010);
   network.tripMs = 1_500;
@@ -113,7 +113,7 @@ test("one that was busy for longer is spoken to over the relay until its next wo
   expect(arrived).toEqual(["a copy"]);
 });
 
-test("while the lab is away, a direct path goes on carrying for one that was busy", () => {
+test("a stalled direct path stays in use while the relay is unreachable", () => {
   const { timing, network, arrived, a } = openPair();
   timing.advance(3_010);
   network.hasRelay = false;

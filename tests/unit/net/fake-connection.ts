@@ -1,16 +1,16 @@
-/** A peer connection without a network: a test opens and breaks its channels by hand. */
+/** A fake peer connection whose channels the test opens and closes. */
 export type FakeConnection = {
   readonly pc: RTCPeerConnection;
   readonly remote: string[];
   readonly candidates: string[];
-  /** One more way to reach this side is found. */
+  /** Emits a local ICE candidate. */
   readonly find: (name: string) => void;
   readonly open: () => void;
   readonly breakDown: () => void;
   readonly isClosed: () => boolean;
 };
 
-/** What the code under test touches of a channel. */
+/** The part of `RTCDataChannel` that the code under test uses. */
 function createChannel() {
   return {
     readyState: "connecting",
@@ -69,7 +69,7 @@ export function createFakeConnection(): FakeConnection {
     candidates,
     find,
     open() {
-      // Both are open before either says so, as browsers do it.
+      // As in browsers, both channels are open before either fires its event.
       for (const channel of channels) channel.readyState = "open";
       for (const channel of channels) channel.onopen?.();
     },

@@ -18,7 +18,7 @@ const anyCondition = fc.record({
   bandwidthOps: fc.option(fc.integer({ min: 1, max: 1000 })),
 });
 
-/** A model under one condition, offered `count` messages of a lane every `everyMs`. */
+/** Arrival times of `count` messages sent `everyMs` apart under one condition. */
 function arrivals(
   condition: LinkCondition,
   lane: Lane,
@@ -31,7 +31,7 @@ function arrivals(
   return Array.from({ length: count }, (_, i) => model.offer(i * everyMs, lane));
 }
 
-test("the same seed, name, condition and times give the same fates", () => {
+test("the same seed, name, condition and send times give the same arrivals", () => {
   fc.assert(
     fc.property(anyCondition, fc.integer(), (condition, seed) => {
       expect(arrivals(condition, "replication", 30, 5, seed)).toEqual(
@@ -41,7 +41,7 @@ test("the same seed, name, condition and times give the same fates", () => {
   );
 });
 
-test("a stream message arrives exactly once, never before its time and never before an earlier one", () => {
+test("stream messages arrive exactly once, in order, and not before they are sent", () => {
   fc.assert(
     fc.property(anyCondition, (condition) => {
       const fates = arrivals(condition, "stream", 40, 3);
@@ -56,7 +56,7 @@ test("a stream message arrives exactly once, never before its time and never bef
   );
 });
 
-test("loss, duplication and reordering hit datagrams as often as they say", () => {
+test("datagram loss, duplication and reordering match the configured rates", () => {
   const count = 4_000;
   const lost = arrivals(wrong({ lossPct: 30 }), "replication", count, 1).filter((fate) => fate.length === 0);
   const doubled = arrivals(wrong({ duplicatePct: 20 }), "replication", count, 1).filter(
@@ -70,7 +70,7 @@ test("loss, duplication and reordering hit datagrams as often as they say", () =
   expect(times).not.toEqual(times.toSorted((a, b) => a - b));
 });
 
-test("each further loss of a stream message doubles its delay from 200 ms on", () => {
+test("stream retransmission backs off exponentially from 200 ms", () => {
   const delays = arrivals(wrong({ lossPct: 60 }), "stream", 500, 100_000).map(
     ([at = 0], i) => at - i * 100_000,
   );
@@ -88,14 +88,14 @@ test("jitter spreads arrivals to both sides of the delay", () => {
   expect(transits.reduce((sum, each) => sum + each, 0) / transits.length).toBeCloseTo(100, -1);
 });
 
-test("a narrow link lets so many messages a second through; its queue drops datagrams and keeps streams", () => {
+test("a bandwidth limit drops excess datagrams and queues stream messages", () => {
   const streamed = arrivals(wrong({ bandwidthOps: 10 }), "stream", 100, 0).flat();
   expect(streamed.at(-1)).toBe(9_900);
   const datagrams = arrivals(wrong({ bandwidthOps: 10 }), "replication", 100, 0);
   expect(datagrams.filter((fate) => fate.length === 1)).toHaveLength(51);
 });
 
-test("cut, pulled, and total loss are all silence on both lanes", () => {
+test("cut, pulled and 100% loss drop everything on both lanes", () => {
   for (const silent of [wrong({ cut: true }), wrong({ pulled: true }), wrong({ lossPct: 100 })]) {
     for (const lane of ["stream", "replication"] as const) {
       expect(arrivals(silent, lane, 20, 1).flat()).toEqual([]);
@@ -103,7 +103,7 @@ test("cut, pulled, and total loss are all silence on both lanes", () => {
   }
 });
 
-test("a cut kills what is on its way, a mend does not bring it back, and what comes after is untouched", () => {
+test("a cut permanently drops messages in flight, but not those sent after the repair", () => {
   const timing = createVirtualTiming();
   const out: string[] = [];
   const pipe = createFaultPipe<string>({
@@ -125,7 +125,7 @@ test("a cut kills what is on its way, a mend does not bring it back, and what co
   expect(out).toEqual(["lives"]);
 });
 
-test("a cut made while a message is being delivered spares nothing behind it", () => {
+test("a cut during a delivery drops the messages behind it", () => {
   const timing = createVirtualTiming();
   const out: number[] = [];
   const pipe = createFaultPipe<number>({
@@ -143,7 +143,7 @@ test("a cut made while a message is being delivered spares nothing behind it", (
   expect(out).toEqual([1, 2]);
 });
 
-test("when a long delay is healed nobody waits it out, and streams stay in order", () => {
+test("removing a delay speeds up messages in flight and preserves stream order", () => {
   const timing = createVirtualTiming();
   const out: number[] = [];
   const pipe = createFaultPipe<number>({
@@ -160,7 +160,7 @@ test("when a long delay is healed nobody waits it out, and streams stay in order
   expect(out).toEqual([1, 2, 3, 4]);
 });
 
-test("a healthy pipe hands on within the call, and holds datagrams in bounds when it is slow", () => {
+test("a healthy pipe delivers synchronously, and a slow one bounds its datagram queue", () => {
   const timing = createVirtualTiming();
   let out = 0;
   const pipe = createFaultPipe<null>({ seed: 1, name: "a>b", timing, deliver: () => (out += 1) });

@@ -21,7 +21,7 @@ const anyFrame: fc.Arbitrary<Frame> = fc.oneof(
   fc.record({ ...head, kind: fc.constant("ack" as const), epoch: uint32, next: uint32, asks: fc.boolean() }),
 );
 
-test("every frame survives the wire, also as a view into something larger", () => {
+test("every frame round-trips, including from a view into a larger buffer", () => {
   fc.assert(
     fc.property(anyFrame, (frame) => {
       const bytes = encodeFrame(frame);
@@ -33,7 +33,7 @@ test("every frame survives the wire, also as a view into something larger", () =
   );
 });
 
-test("no bytes whatever throw: they are a frame, or an error with a name", () => {
+test("decoding arbitrary bytes returns a frame or a named error", () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 60 }), (bytes) => {
       const decoded = decodeFrame(bytes);
@@ -43,7 +43,7 @@ test("no bytes whatever throw: they are a frame, or an error with a name", () =>
   );
 });
 
-test("a full frame is at most 48 KB, and one above 64 KB is not read", () => {
+test("a full frame is 48 KB, and one above 64 KB is rejected", () => {
   const full = encodeFrame({
     kind: "stream",
     instance: 1,

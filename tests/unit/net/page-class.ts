@@ -5,7 +5,7 @@ import { type FaultState, healthyLink, noFaults } from "@/lib/protocol/faults";
 import type { SiteId } from "@/lib/protocol/ids";
 import { realTiming } from "../../contract/real-timing";
 
-/** One site of a small class: its page on its mesh, joined as the session joins them. */
+/** One site's shared page and mesh, wired as in a live tab. */
 export type Pupil = {
   readonly site: SiteId;
   readonly page: SharedPage;
@@ -18,13 +18,11 @@ export type Pupil = {
 /** A class on one page, over in-memory links with the real fault layer. */
 export type PageClass = {
   readonly pupils: readonly Pupil[];
-  /** Cuts every named pair, and mends all others. */
+  /** Cuts the links between these pairs and restores all others. */
   readonly cutOnly: (pairs: readonly (readonly [number, number])[]) => void;
-  /** One direction alone. */
   readonly cutOneWay: (from: number, to: number) => void;
-  /** A tab closes: no farewell, and the others no longer list it. */
+  /** Closes a tab abruptly and removes it from the peer lists. */
   readonly leave: (who: number) => void;
-  /** A further site joins. */
   readonly join: (city: string) => Promise<Pupil>;
   readonly close: () => void;
 };

@@ -31,7 +31,7 @@ function placeCursor({ page }: Pupil, index: number): void {
   page.document.awareness.setLocalStateField("cursor", { anchor: position, head: position });
 }
 
-test("what one site writes all others read, and both of two concurrent edits survive", async () => {
+test("edits reach all sites, and concurrent edits both survive", async () => {
   const pupils = await pageClass("Mumbai", "Pune", "Lima");
   append(pupil(pupils, 0), "hello");
   await until("all read it", () => texts(pupils).every((text) => text === "hello"));
@@ -41,7 +41,7 @@ test("what one site writes all others read, and both of two concurrent edits sur
   expect(pupil(pupils, 0).page.text()).toMatch(/^(AB|BA)hello$/);
 });
 
-test("a partition of 3|2 holds, both sides write on, and the heal keeps every word of both", async () => {
+test("both sides of a 3|2 partition keep editing, and healing merges all edits", async () => {
   const pupils = await pageClass("Mumbai", "Pune", "Lima", "Osaka", "Lagos");
   append(pupil(pupils, 0), "start.");
   await until("all read it", () => areEqual(pupils) && texts(pupils)[4] === "start.");
@@ -60,7 +60,7 @@ test("a partition of 3|2 holds, both sides write on, and the heal keeps every wo
   expect(texts(pupils)[0]).toContain(" right");
 });
 
-test("live edits never go round a cut through a third site; the mended link brings them", async () => {
+test("edits are not forwarded around a cut link, and sync when it is restored", async () => {
   const pupils = await pageClass("Mumbai", "Pune", "Lima");
   append(pupil(pupils, 0), ".");
   await until("all read it", () => texts(pupils).every((text) => text === "."));
@@ -80,7 +80,7 @@ test("live edits never go round a cut through a third site; the mended link brin
   await until("all agree", () => areEqual(pupils) && (texts(pupils)[1] ?? "").includes("secret"));
 });
 
-test("forty random rounds of cutting, writing and healing: the pages agree after every heal", async () => {
+test("pages converge after each of forty random rounds of cuts and edits", async () => {
   const pupils = await pageClass("Mumbai", "Pune", "Lima", "Osaka");
   const random = randomStream(11, "rounds");
   let letters = 0;
@@ -109,7 +109,7 @@ test("forty random rounds of cutting, writing and healing: the pages agree after
   expect(pupils.flatMap(({ errors }) => errors).filter((error) => error !== "page-closed")).toEqual([]);
 });
 
-test("a cut of one direction is made good when it heals, whichever side wrote", async () => {
+test("edits from both sides sync after a one-way cut heals", async () => {
   const pupils = await pageClass("Mumbai", "Pune");
   open?.cutOneWay(0, 1);
   append(pupil(pupils, 0), "a");
@@ -118,7 +118,7 @@ test("a cut of one direction is made good when it heals, whichever side wrote", 
   await until("they agree", () => areEqual(pupils) && texts(pupils)[0]?.length === 2);
 });
 
-test("the last edit of a site that died reaches those it could not tell itself", async () => {
+test("a crashed site's last edit reaches the remaining sites through a peer", async () => {
   const pupils = await pageClass("Mumbai", "Pune", "Lima");
   append(pupil(pupils, 0), ".");
   await until("all read it", () => texts(pupils).every((text) => text === "."));
@@ -142,7 +142,7 @@ test("a site that joins late gets the whole page, and a paste of 3 MB arrives", 
   expect(late.page.text().endsWith("+")).toBe(true);
 });
 
-test("cursors carry the city, and go when their site is cut off or gone", async () => {
+test("cursors show their city and disappear when it is cut off or leaves", async () => {
   const pupils = await pageClass("Mumbai", "Pune", "Lima");
   append(pupil(pupils, 0), "abcdef");
   await until("all read it", () => texts(pupils).every((text) => text === "abcdef"));
@@ -183,11 +183,11 @@ test("every page has a BroadcastChannel to itself, even beside a page of the sam
   const names = posted.mock.contexts.map((channel) => (channel as BroadcastChannel).name);
   posted.mockRestore();
   for (const { close } of twins) close();
-  // y-webrtc does post there, one name a page: four pages, four names.
+  // y-webrtc does post to the channel, under a different name for each of the four pages.
   expect(new Set(names).size).toBe(4);
 });
 
-test("malformed bytes and presence in another's name are dropped and counted, and the page goes on", async () => {
+test("malformed bytes and forged presence are dropped and counted without breaking the page", async () => {
   const pupils = await pageClass("Mumbai", "Pune");
   append(pupil(pupils, 0), "ok");
   await until("it flows", () => texts(pupils)[1] === "ok");

@@ -38,7 +38,7 @@ function createRig() {
   return { bundler, sent, endMoment };
 }
 
-test("the frames of one moment are one message, and come out of it as they went in", () => {
+test("frames from one tick round-trip as a single message", () => {
   const { bundler, sent, endMoment } = createRig();
   const frames = [frame("pune", 300), frame("sao-paulo", 0), frame("pune", 7)];
   for (const each of frames) bundler.add(each);
@@ -47,7 +47,7 @@ test("the frames of one moment are one message, and come out of it as they went 
   expect(sent.map(encoded).map(decoded)).toEqual([frames]);
 });
 
-test("no message grows beyond what the server reads, and the order stays", () => {
+test("batches stay within the server's size limit and preserve order", () => {
   const { bundler, sent, endMoment } = createRig();
   const frames = [30_000, 30_001, limits.frameBytes, 1, 2].map((length) => frame("lima", length));
   for (const each of frames) bundler.add(each);
@@ -57,7 +57,7 @@ test("no message grows beyond what the server reads, and the order stays", () =>
   for (const bundle of sent) expect(encoded(bundle).length).toBeLessThanOrEqual(limits.frameBytesMax);
 });
 
-test("a message that ends within a frame holds none", () => {
+test("a message truncated mid-frame decodes to no frames", () => {
   const first = frame("pune", 3);
   const bytes = encoded([first, frame("lima", 5)]);
   for (let length = 0; length < bytes.length; length += 1)

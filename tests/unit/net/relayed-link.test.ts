@@ -7,7 +7,7 @@ import { createVirtualTiming } from "./virtual-timing";
 
 const sites = ["mumbai" as SiteId, "pune" as SiteId];
 
-/** Two sites that the lab told to speak through it. */
+/** Two sites with a relay-only link. */
 function openPair() {
   const timing = createVirtualTiming();
   const lab = { frames: 0, isThere: true };
@@ -40,7 +40,7 @@ function openPair() {
   return { timing, lab, statuses: () => ends.map((link) => link.info().status) };
 }
 
-test("two sites that speak through the lab keep each other company for a frame every seven seconds, and notice silence", () => {
+test("a relay-only link stays up on fewer than nine frames a minute, and detects silence", () => {
   const { timing, lab, statuses } = openPair();
   timing.advance(5_000);
   lab.frames = 0;

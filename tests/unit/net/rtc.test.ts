@@ -7,7 +7,7 @@ import type { Signal } from "@/lib/protocol/lab/wire";
 import { createFakeConnection, type FakeConnection } from "./fake-connection";
 import { createVirtualTiming } from "./virtual-timing";
 
-/** One end of a direct path with connections made of air. */
+/** One end of a direct path, using fake connections. */
 function openPath(isInitiator: boolean) {
   const timing = createVirtualTiming();
   const made: FakeConnection[] = [];
@@ -42,7 +42,7 @@ function openPath(isInitiator: boolean) {
   return { timing, path, made, signals, events, browser, latest };
 }
 
-/** Lets promises of the exchange settle. */
+/** Flushes pending promises. */
 const settle = () => new Promise((resolve) => setImmediate(resolve));
 const offer = (attempt: number): Signal => ({ type: "offer", attempt, sdp: `offer ${attempt}` });
 const candidate = (attempt: number, name: string): Signal => ({
@@ -53,7 +53,7 @@ const candidate = (attempt: number, name: string): Signal => ({
   sdpMLineIndex: 0,
 });
 
-test("an offer has the candidates found by then, a later one follows, and it is open once, though both channels say so", async () => {
+test("the offer includes gathered candidates, later ones trickle, and onOpen fires once", async () => {
   const { path, signals, events, latest } = openPath(true);
   path.start();
   await settle();
@@ -82,7 +82,7 @@ test("both channels closing take the path down once, and the next attempt's numb
   expect(numbers).toEqual([1, 2]);
 });
 
-test("the answerer asks and never offers; candidates that come before the description is set wait for it", async () => {
+test("the answerer requests an offer, and buffers candidates until the description is set", async () => {
   const { path, signals, latest } = openPath(false);
   path.start();
   expect(signals).toEqual([{ type: "want", attempt: 0 }]);
@@ -99,7 +99,7 @@ test("the answerer asks and never offers; candidates that come before the descri
   ]);
 });
 
-test("signals of older attempts, repeated offers and signals of the wrong side change nothing", async () => {
+test("stale, duplicate and wrong-role signals are ignored", async () => {
   const { path, made, latest } = openPath(false);
   path.start();
   path.signal(offer(7));
@@ -118,7 +118,7 @@ test("signals of older attempts, repeated offers and signals of the wrong side c
   expect(made.map(({ isClosed }) => isClosed())).toEqual([true, false]);
 });
 
-test("an attempt has 4 s to open, the next 8, then 16; pauses double from 250 ms to 8 s, then one try in 30 s", async () => {
+test("timeouts double from 4 s to 16 s, and backoff doubles from 250 ms to 8 s and then becomes 30 s", async () => {
   const { path, timing, made } = openPath(true);
   path.start();
   const lives: { readonly bornAt: number; diedAt: number | null }[] = [];
@@ -137,7 +137,7 @@ test("an attempt has 4 s to open, the next 8, then 16; pauses double from 250 ms
   expect(made.filter(({ isClosed }) => !isClosed()).length).toBeLessThanOrEqual(1);
 });
 
-test("a late answerer's wish repeats the offer; a wish after the answer means a new attempt", async () => {
+test("a want signal resends an unanswered offer, or starts a new attempt after an answer", async () => {
   const { path, signals, made } = openPath(true);
   path.start();
   await settle();
@@ -152,7 +152,7 @@ test("a late answerer's wish repeats the offer; a wish after the answer means a 
   expect(made).toHaveLength(2);
 });
 
-test("stopped, it closes at once and refuses every signal; started again, it begins at once", async () => {
+test("stop closes immediately and ignores signals, and start reconnects immediately", async () => {
   const { path, made, events, latest } = openPath(true);
   path.start();
   await settle();
@@ -166,7 +166,7 @@ test("stopped, it closes at once and refuses every signal; started again, it beg
   expect(made).toHaveLength(2);
 });
 
-test("the first connection is ready before it is needed, and goes with a page that never needed it", () => {
+test("the first connection is prewarmed, and closed if unused", () => {
   const made: FakeConnection[] = [];
   const make = () => {
     made.push(createFakeConnection());
@@ -185,7 +185,7 @@ test("the first connection is ready before it is needed, and goes with a page th
   expect(refused.make).toThrow("so many");
 });
 
-test("a browser that refuses another connection is left alone for 30 s", () => {
+test("hitting the browser's connection limit backs off for 30 s", () => {
   const { path, timing, made, browser } = openPath(true);
   browser.refuses = true;
   path.start();
@@ -197,7 +197,7 @@ test("a browser that refuses another connection is left alone for 30 s", () => {
   expect(made).toHaveLength(1);
 });
 
-test("a tab makes twenty connections at once and then five a second", () => {
+test("permits allow a burst of twenty connections, then five a second", () => {
   const timing = createVirtualTiming();
   const permits = createPermits(timing);
   let granted = 0;

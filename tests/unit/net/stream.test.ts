@@ -7,7 +7,7 @@ import { createStreamSender, type Fragment } from "@/lib/net/stream-sender";
 import { limits } from "@/lib/protocol/limits";
 import { createVirtualTiming } from "./virtual-timing";
 
-/** A sender and a receiver over a path that delays, swaps and loses, until `isGood`. */
+/** A sender and receiver over a path that delays, reorders and drops until `isGood` is set. */
 function openStream(seed: number) {
   const timing = createVirtualTiming();
   const random = randomStream(seed, "path");
@@ -48,7 +48,7 @@ const message = (n: number, length: number) => {
   return bytes;
 };
 
-test("whatever a path loses, delays and swaps, and however often it changes, every message arrives once and in order", () => {
+test("messages arrive once and in order despite loss, delay, reordering and path changes", () => {
   fc.assert(
     fc.property(
       fc.integer(),
@@ -75,7 +75,7 @@ test("whatever a path loses, delays and swaps, and however often it changes, eve
   );
 });
 
-test("after a reset the old stream is dead: nothing of it arrives, and the new one is whole", () => {
+test("a reset discards the old stream, and the new one is delivered intact", () => {
   const { timing, sender, received, path } = openStream(1);
   path.isGood = true;
   sender.send("engine", message(1, framePayloadBytes * 40));
@@ -85,7 +85,7 @@ test("after a reset the old stream is dead: nothing of it arrives, and the new o
   expect(received.map(([first]) => first)).toEqual([2]);
 });
 
-test("an unanswered stream keeps to its window and asks ever more seldom", () => {
+test("an unacknowledged stream stays within its window and backs off", () => {
   const { timing, sender, path } = openStream(1);
   path.isGood = true;
   const silent = createStreamSender({
@@ -107,7 +107,7 @@ test("an unanswered stream keeps to its window and asks ever more seldom", () =>
   sender.reset();
 });
 
-test("a receiver's memory is bounded whatever fragments come", () => {
+test("the receiver's memory is bounded for any input", () => {
   const { receiver, received, errors } = openStream(1);
   const fragment = (seq: number, last: boolean, size: number): Fragment => ({
     epoch: 1,
@@ -130,7 +130,7 @@ test("a receiver's memory is bounded whatever fragments come", () => {
   expect(received).toEqual([]);
 });
 
-test("a message whose fragments change port is spoilt, the next one is not", () => {
+test("a message whose fragments change port is dropped, and the next is delivered", () => {
   const { receiver, received, errors } = openStream(1);
   const payload = new Uint8Array(1);
   receiver.receive({ epoch: 1, seq: 0, port: "engine", last: false, payload });

@@ -1,6 +1,6 @@
 import type { Timing } from "@/lib/net/timing";
 
-/** Time that moves only when a test says so; timers run in the order of their times. */
+/** A manually advanced clock. Timers fire in time order. */
 export type VirtualTiming = Timing & { readonly advance: (ms: number) => void };
 
 export function createVirtualTiming(): VirtualTiming {
