@@ -7,8 +7,8 @@ import type { SiteHost, SiteRequest } from "./site-host";
 import "../protocol/english";
 
 /**
- * The door for what a person, a script or the edge asks of a site: a well-formed operation, or the
- * outcome that tells in words why it is none. Nothing else reaches an engine.
+ * Validates an operation from a user, script or edge client before it reaches an engine. Invalid input yields a
+ * `fail` outcome with a user-facing reason.
  */
 export function admitOperation(value: unknown): Result<Operation, Outcome> {
   const parsed = operationSchema.safeParse(value);
@@ -26,10 +26,10 @@ function codeOf(where: string, code: string, message: string): ErrorCode {
   return "BAD_OPERATION";
 }
 
-/** How long after its deadline an operation that the site has not answered is called unknown. */
+/** Time past the deadline before an unanswered operation is reported as unknown. */
 const graceMs = 250;
 
-/** Asks a site as a client that gives up: `answer` is called exactly once, also where the site is paused for ever. */
+/** Sends a request with a client-side timeout. `answer` is called exactly once, even if the site stays paused. */
 export function askWithin(
   site: Pick<SiteHost<never>, "ask">,
   after: Timing["after"],

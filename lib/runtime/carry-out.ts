@@ -7,7 +7,7 @@ import type { Outcome } from "../protocol/operation";
 import type { SiteMessage } from "../protocol/site/message";
 import type { TraceBody } from "../protocol/trace";
 
-/** What an engine acts upon. */
+/** One handler for each type of engine output. */
 export type EffectHandlers = {
   readonly send: (to: SiteId, lane: Lane, message: SiteMessage) => void;
   readonly coordinate: (message: SiteToCoordinator) => void;
@@ -18,10 +18,7 @@ export type EffectHandlers = {
   readonly record: (event: TraceBody) => void;
 };
 
-/**
- * Does what an engine asks for, in its order. This is the only place that tells its outputs apart:
- * whoever runs an engine, in a tab or in a test, gives it other handlers.
- */
+/** Dispatches engine outputs in order. Every host and test uses this function with its own handlers. */
 export function carryOut(outputs: readonly EngineOutput[], handlers: EffectHandlers): void {
   for (const output of outputs) {
     switch (output.type) {

@@ -16,45 +16,44 @@ export type ClientRequest = {
   readonly token: SessionToken;
 };
 
-/** An operation that a session wants; `context`: it settles whatever the site holds. */
+/** An operation to run. With `context: "held"` it replaces every sibling at the site. */
 export type WantedOperation = Omit<ClientRequest, "token"> & { readonly context?: "held" };
 
-/** Sessions that ask sites for operations: they wait, give up and ask again. */
+/** Runs client operations against sites, with routing, timeouts and retries. */
 export type Clients = {
-  /** `done` is told once what the client learns. */
+  /** Calls `done` once with the final outcome. */
   readonly run: (wish: WantedOperation, done?: (outcome: Outcome) => void) => void;
-  /** A site's answer has arrived; one that comes too late, or twice, changes nothing. */
+  /** Handles a site's reply. Late and duplicate replies are ignored. */
   readonly answer: (opId: OpId, outcome: Outcome) => void;
-  /** The connection to a site is gone: what was asked there may have happened. */
+  /** The connection to a site was lost, so attempts pending there have an unknown outcome. */
   readonly lost: (site: SiteId) => void;
   readonly open: () => number;
-  /** Nobody waits any longer: whatever is still open stays unknown. */
+  /** Ends all pending operations as unknown. */
   readonly giveUp: () => void;
 };
 
 export type ClientsOptions = {
   readonly timing: Timing;
   readonly timeoutMs: number;
-  /** A client that got no answer asks again, with the same operation id. */
+  /** Whether to retry an unanswered operation with the same id. */
   readonly retry: boolean;
-  /** Whether a client follows a site's redirect, once an attempt. */
+  /** Whether to follow a redirect, at most one per attempt. */
   readonly followsRedirects: boolean;
-  /** What the sessions have seen; theirs wherever they ask. */
+  /** Session tokens, shared across all sites that a session uses. */
   readonly tokens: SessionTokens;
   readonly record: (body: TraceBody) => void;
   /** Which site a request goes to. */
   readonly route: (session: SessionId) => Choice;
-  /** Takes it there; the answer comes by `answer`. */
+  /** Sends the request. The reply arrives through `Clients.answer`. */
   readonly carry: (site: SiteId, request: ClientRequest) => void;
-  /** What the client is told of what an attempt came to. */
+  /** Maps an attempt's outcome to the one the client sees. */
   readonly admit: (wish: WantedOperation, outcome: Outcome) => Outcome;
-  /** How the clients' driver tries, from the first operation on; absent where they have none. */
+  /** The retry policy of the client driver, if there is one. */
   readonly driver?: () => Trying | null;
-  /** What became of an attempt at a site. */
+  /** Reports the result of each attempt. */
   readonly tried?: (site: SiteId, error: ErrorCode | null) => void;
 };
 
-/** How often and for how long somebody tries. */
 export type Trying = Pick<Driver, "attemptMs" | "attempts" | "pauseMs" | "longestPauseMs"> & {
   /** Refused operations are retried, too, until the operation's deadline. */
   readonly untilServed: boolean;
@@ -62,14 +61,13 @@ export type Trying = Pick<Driver, "attemptMs" | "attempts" | "pauseMs" | "longes
   readonly repeats: boolean;
 };
 
-/** An operation that its client still waits for. */
 type Open = {
   readonly wish: WantedOperation;
   readonly done: (outcome: Outcome) => void;
-  /** Who has been sent it; null between two attempts. */
+  /** Target of the current attempt, or null between attempts. */
   site: SiteId | null;
   attempt: number;
-  /** When its client gives up, whatever is under way. */
+  /** Overall deadline. */
   readonly untilMs: number;
   isRedirected: boolean;
   /**
@@ -116,7 +114,7 @@ export function createClients(options: ClientsOptions): Clients {
     options.carry(site, { opId, session, op, token });
   }
 
-  /** What an attempt came to. */
+  /** Ends an attempt, then retries or finishes the operation. */
   function end(entry: Open, outcome: Outcome): void {
     entry.cancelTimer();
     if (entry.site !== null) options.tried?.(entry.site, outcome.status === "ok" ? null : outcome.error);
@@ -134,7 +132,7 @@ export function createClients(options: ClientsOptions): Clients {
     entry.cancelTimer = timing.after(pauseMs, () => attempt(entry));
   }
 
-  /** How long the client waits before it asks again; null where it does not. */
+  /** Backoff before the next attempt, or null for no retry. */
   function pauseBefore({ attempt: made, isInDoubt, untilMs }: Open, error: ErrorCode): number | null {
     const { attempts, pauseMs, longestPauseMs, untilServed, repeats } = trying();
     const isWorthIt = isInDoubt ? repeats : untilServed && isPassing(error);
@@ -172,7 +170,7 @@ export function createClients(options: ClientsOptions): Clients {
     answer(opId, outcome) {
       const entry = open.get(opId);
       if (entry === undefined) return;
-      // A refusal that comes after its attempt was given up says nothing of the next one.
+      // Ignore a late refusal from an attempt that has already ended.
       if (entry.site === null && outcome.status !== "ok" && trying().untilServed) return;
       const next = outcome.status === "ok" || !options.followsRedirects ? undefined : outcome.redirectTo;
       if (next !== undefined && entry.site !== null && !entry.isRedirected) {

@@ -2,25 +2,24 @@ import { err, ok, type Result } from "../kernel/result";
 import { limits } from "../protocol/limits";
 import { type CausalStamp, type SiteMessage, siteFrameSchema } from "../protocol/site/message";
 
-/** What one site tells another: a message, and what the trace of its sender had seen. */
+/** A site-to-site message (`m`) with the sender's causal trace stamp (`t`). */
 export type Letter = { readonly m: SiteMessage; readonly t: CausalStamp };
 
-/** Why a message was dropped at a site's door; each is counted under this name. */
+/** Why an incoming frame was dropped. Also the name of its counter. */
 type CodecError = "TOO_LARGE" | "NOT_JSON" | "MALFORMED";
 
-/** How a letter travels. */
+/** Converts between envelopes and the frames that links carry. */
 export type Codec<Frame> = {
   readonly encode: (letter: Letter) => Result<Frame, "TOO_LARGE">;
-  /** What a link delivered, or why it is no letter. */
   readonly decode: (frame: Frame) => Result<Letter, CodecError>;
-  /** Bytes that a frame takes while it waits. */
+  /** Bytes that a frame counts towards the inbox limit. */
   readonly sizeOf: (frame: Frame) => number;
 };
 
 const encoder = new TextEncoder();
 const decoder = new TextDecoder("utf-8", { fatal: true });
 
-/** UTF-8 JSON text, as between tabs. The receiver validates it, whoever the sender is; unknown members are dropped. */
+/** UTF-8 JSON, as used between tabs. Decoding always validates and strips unknown members. */
 export const byteCodec: Codec<Uint8Array> = {
   encode(letter) {
     const bytes = encoder.encode(JSON.stringify(letter));
@@ -37,8 +36,8 @@ export const byteCodec: Codec<Uint8Array> = {
 };
 
 /**
- * The letter itself: for sites of one process that trust each other. It is sound because nobody changes
- * what was sent; a test runs both codecs over the same seeds and compares.
+ * Passes envelopes by reference between trusted sites in one process. Safe because sent messages are never mutated; a
+ * test compares both codecs on the same seeds.
  */
 export const sharingCodec: Codec<Letter> = { encode: ok, decode: ok, sizeOf: () => 0 };
 

@@ -15,43 +15,43 @@ import type { SiteId } from "../protocol/ids";
 import type { TraceBody } from "../protocol/trace";
 import type { View } from "../protocol/view";
 
-/** Everything that a pod's coordinator at work needs of the world. */
+/** The I/O that a running coordinator needs. */
 type CoordinatorPorts = {
   readonly timing: Timing;
-  /** Makes the coordinator's memory durable. No output that depends on it is sent before. One call at a time. */
+  /** Persists the coordinator's state before any dependent output is sent. Calls never overlap. */
   readonly remember: Remember;
   readonly record: (body: TraceBody) => void;
   readonly send: (site: SiteId, message: CoordinatorToSite) => void;
-  /** A view is durable, so clients and pages may hear of it. */
+  /** Called once a view is durable and may be published. */
   readonly onView: (view: View) => void;
-  /** Stops that incarnation of a site from outside; `done` is called once it certainly acts no more, or never. */
+  /** Fences one incarnation of a site. `done` is called only once it has definitely stopped. */
   readonly fence: (site: SiteId, incarnation: number, done: () => void) => void;
-  /** It failed. Where it was restarted from its memory, it has to be told again which sites are connected. */
+  /** The coordinator threw. If it restarted, the caller must report the connected sites again. */
   readonly onFailed: (error: unknown) => void;
 };
 
-/** What it works on: after a restart `memory` is what it had promised before. */
+/** `memory` is the persisted state to recover from after a restart. */
 type CoordinatorTask = {
   readonly sites: readonly SiteId[];
   readonly cluster: Cluster;
   readonly memory: CoordinatorMemory | null;
   /**
-   * True while sites have had no time to reconnect, as after a restart of the server: a tick would take them for
-   * silent.
+   * Suppresses ticks while sites are still reconnecting, as after a server restart, so that they are not declared
+   * dead.
    */
   readonly isDeaf?: (() => boolean) | undefined;
-  /** The machine to drive; a test may give one that fails. */
+  /** Overrides the state machine, so that tests can inject a faulty one. */
   readonly create?: (() => Coordinator) | undefined;
 };
 
 /**
- * A running coordinator. It ticks by itself, and is restarted from its memory after a bug, unless it fails again and
- * again.
+ * Drives a coordinator: ticks it, executes its outputs, and restarts it from its saved state if it throws, up to a
+ * limit.
  */
 export type CoordinatorHost = {
-  /** `make` gets the present time. `answer` is called where the input is an operator's order. */
+  /** `make` receives the current time. `answer` is called if the input is an operator command. */
   readonly input: (make: (mono: number) => CoordinatorInput, answer?: OrderAnswer) => void;
-  /** Calls `done` once everything decided so far has been carried out. */
+  /** Calls `done` once all outputs so far have been executed. */
   readonly whenDone: (done: () => void) => void;
   readonly snapshot: () => CoordinatorSnapshot;
   readonly close: () => void;
@@ -59,7 +59,7 @@ export type CoordinatorHost = {
 
 const nobody: OrderAnswer = () => {};
 
-/** After so many failures in a minute it is not restarted any more: it would fail at every input. */
+/** Crash-loop limit: no more restarts after this many failures in a minute. */
 const failuresMost = 10;
 const failuresWithinMs = 60_000;
 
@@ -70,7 +70,7 @@ export function createCoordinatorHost(task: CoordinatorTask, ports: CoordinatorP
   let coordinator = create();
   let isClosed = false;
   let failedAt: readonly number[] = [];
-  /** Why it has given up; null while it works. */
+  /** Why restarts were abandoned, or null while it is running. */
   let givenUp: string | null = null;
   const duties = createDuties({
     memory: task.memory,
@@ -96,9 +96,8 @@ export function createCoordinatorHost(task: CoordinatorTask, ports: CoordinatorP
   }
 
   /**
-   * A bug stops this coordinator and no other: it begins again from what it has decided, exactly as after
-   * a restart of its server, so that safety does not rest on the state the bug left behind. Given up, it
-   * promotes nobody and grants nothing, which is as safe.
+   * Contains a bug to this pod. Restarts from the saved state, as after a server restart, so safety does not depend
+   * on corrupted state. Giving up is also safe, since nothing is then promoted or granted.
    */
   function recover(error: unknown): void {
     const why = error instanceof Error ? error.message : String(error);
@@ -111,7 +110,7 @@ export function createCoordinatorHost(task: CoordinatorTask, ports: CoordinatorP
     ports.onFailed(error);
   }
 
-  /** False where even that fails; what it believed last can still be read. */
+  /** Returns false if the restart also throws. The old instance then stays available for snapshots. */
   function beginAgain(): boolean {
     const failed = coordinator;
     try {
@@ -169,37 +168,36 @@ export function createCoordinatorHost(task: CoordinatorTask, ports: CoordinatorP
   };
 }
 
-/** Told what became of an operator's order: null when it was accepted, else one sentence why not. */
+/** Receives the result of an operator command: null if accepted, otherwise the reason for refusal. */
 type OrderAnswer = (refused: string | null) => void;
 
 /** An output that needs no disk. */
 type Effect = Exclude<CoordinatorOutput, { type: "persist" }>;
 
-/** Makes a memory durable. `done(false)`: the store refused it and is to be asked again. */
+/** Persists the coordinator's state. `done(false)` means the write failed and should be retried. */
 type Remember = (memory: CoordinatorMemory, done: (isSafe: boolean) => void) => void;
 
-/** The outputs of a coordinator that have not been carried out yet. */
+/** Coordinator outputs awaiting execution. */
 type Duties = {
-  /** Queues outputs. A memory among them is durable before any output after it is carried out. */
+  /** Queues outputs. A `persist` completes before any later output is executed. */
   readonly undertake: (outputs: readonly CoordinatorOutput[], answer: OrderAnswer) => void;
-  /** Carries out what is undertaken; does nothing while that is under way. */
+  /** Drains the queue, unless it is already being drained. */
   readonly carryOn: () => void;
-  /** Calls `done` once everything undertaken so far has been carried out. */
+  /** Calls `done` once all queued outputs have been executed. */
   readonly whenDone: (done: () => void) => void;
-  /** The last memory undertaken, durable or not. */
+  /** The latest queued state, durable or not. */
   readonly memory: () => CoordinatorMemory | null;
   readonly close: () => void;
 };
 
 type Duty =
   | { readonly output: CoordinatorOutput; readonly answer: OrderAnswer }
-  /** Everything before this has been carried out. */
+  /** A barrier for `whenDone`. */
   | { readonly output: null; readonly done: () => void };
 
-/** How long to wait before asking a store that refused a memory again. */
 const retryRememberMs = 1000;
 
-/** Carries duties out in order; a memory that is not yet durable holds back everything after it. */
+/** Executes outputs in order, blocking on each `persist`. */
 function createDuties(options: {
   readonly memory: CoordinatorMemory | null;
   readonly after: Timing["after"];
@@ -226,7 +224,7 @@ function createDuties(options: {
     isUnderWay = false;
   }
 
-  /** The queue goes on when this memory is safe, and not before. */
+  /** Retries until the state is durable, then resumes the queue. */
   function persist(next: CoordinatorMemory): void {
     options.remember(next, (isSafe) => {
       if (isClosed) return;

@@ -11,11 +11,11 @@ import type { Driver } from "../scenario/presets/preset";
 import { type Clients, type ClientsOptions, createClients, type Trying } from "./clients";
 
 /**
- * The world's clients: those who come from anywhere, and the people of each city. Every city has a router of
- * its own, which knows what can be known there.
+ * Clients outside the sites, grouped by home city. Each group has its own router, which knows only what is observable
+ * from there.
  */
 export type Customers = {
-  /** The clients of a city, made when first asked for; null: those who belong to no city. */
+  /** A city's clients, created on first use. Null selects the clients without a home city. */
   readonly of: (home: SiteId | null) => EdgeHost;
   readonly cities: () => Iterable<readonly [home: SiteId, people: EdgeHost]>;
   /** Sends a view to each city that the coordinator can reach now. The others get it later. */
@@ -26,9 +26,9 @@ export type Customers = {
 };
 
 export function createCustomers(options: {
-  /** What the clients of a city can see and reach; null: those who belong to no city. */
+  /** Ports for a city's clients, or with null for those without a home city. */
   readonly portsOf: (home: SiteId | null) => EdgePorts;
-  /** Whether the coordinator's word reaches a city now. */
+  /** Whether the coordinator can currently reach a city. */
   readonly hears: (home: SiteId) => boolean;
 }): Customers {
   const anywhere = createEdgeHost(options.portsOf(null));
@@ -42,7 +42,7 @@ export function createCustomers(options: {
     const record = (body: TraceBody) => ports.record(body.kind === "invoke" ? { ...body, home } : body);
     const people = createEdgeHost({ ...ports, record });
     cities.set(home, { people, heard: newest });
-    // The clients of a city are taken to have been there before, so they begin with the present view.
+    // Treat the clients as pre-existing, so they start with the current view.
     if (newest !== null) people.setView(newest);
     return people;
   }
@@ -70,26 +70,25 @@ export function createCustomers(options: {
   };
 }
 
-/** Everything that clients outside the sites need of the world: what they see from there, and the ways to the sites. */
+/** The I/O that edge clients need. `around` is what they can observe of the sites. */
 type EdgePorts = Omit<ClientsOptions, "route" | "admit" | "followsRedirects" | "driver" | "tried"> & {
   readonly around: Surroundings;
 };
 
-/** Clients outside every site: they reach the pod through a router and links of their own. */
+/** A group of edge clients with its own router and links. */
 type EdgeHost = Clients & {
-  /** A view has reached them. */
   readonly setView: (view: View) => void;
-  /** A site has become primary, and its announcement has reached them. */
+  /** Delivers a new primary's announcement. */
   readonly announce: (site: SiteId) => void;
   readonly close: () => void;
 };
 
-/** What drives the clients of a system, and under which view. */
+/** The system's client driver, with the view and retry policy derived from it. */
 type Driven = { readonly view: View; readonly driver: Driver; readonly trying: Trying };
 
 /**
- * Creates clients who come from anywhere, or with `around.home` the people of a city; they know no view yet. People
- * who live somewhere have the driver of their system. The others ask once, and see at once who is up.
+ * Creates a group of edge clients with no view yet. Those with `around.home` use the system's driver. The others have
+ * no driver and know immediately which sites are up.
  */
 function createEdgeHost(ports: EdgePorts): EdgeHost {
   const { timing, timeoutMs, retry, tokens, record, carry, around } = ports;
@@ -143,7 +142,7 @@ function createEdgeHost(ports: EdgePorts): EdgeHost {
   };
 }
 
-/** The driver may look for a site in a way of its own. */
+/** The driver may override the cluster's routing. */
 function drivenBy(view: View): Driven {
   const { cluster } = view;
   const driver = driverOf(cluster);
@@ -155,23 +154,23 @@ function refused(site: SiteId) {
   return unserved("fail", "SITE_DOWN", `${cityOf(site)} is down: nothing listens there.`);
 }
 
-/** Which sites the clients of one city pass over, because attempts there have failed. */
+/** Tracks the sites that a city's clients avoid after failed attempts. */
 type PassedOver = {
-  /** What an attempt came to; null is well. */
+  /** Records an attempt's result. A null error means success. */
   readonly tried: (site: SiteId, error: ErrorCode | null) => void;
   readonly isWell: (site: SiteId) => boolean;
 };
 
 type Failed = {
-  /** In a row. */
+  /** Consecutive failures. */
   count: number;
-  /** Since when it answers checks again; null while it does not. */
+  /** When it started passing health checks again, or null while it fails them. */
   wellMs: number | null;
-  /** How many writes the others had when it came back. */
+  /** The highest write count in the pod when it recovered, which is its catch-up target. */
   needed: number;
 };
 
-/** Nobody is passed over yet. `members` are all sites of the pod. */
+/** All sites start healthy. `members` returns the pod's sites. */
 export function createPassedOver(options: {
   readonly around: Pick<Surroundings, "ask">;
   readonly now: () => number;
@@ -181,7 +180,7 @@ export function createPassedOver(options: {
   const { around, now, members } = options;
   const sites = new Map<SiteId, Failed>();
 
-  /** Looks at it as a health check does, whenever somebody would go there. */
+  /** Health check, run whenever the router considers the site. */
   function isBack(site: SiteId, failed: Failed, { backAfterMs, needsCaughtUp }: Driver): boolean {
     const report = around.ask(site);
     if (report === null) {
@@ -222,13 +221,13 @@ export function createPassedOver(options: {
   };
 }
 
-/** Tells a router of views, and lets it check the sites as often as it then wants to. */
+/** Passes views to a router and runs its health checks at the interval it asks for. */
 type CheckTimer = {
   readonly setView: (view: View) => void;
   readonly stop: () => void;
 };
 
-/** `after` runs something once, in ms of its host's clock, unless what it returns is called before. */
+/** `after` schedules a callback in ms and returns a cancel function. */
 function createCheckTimer(router: Router, after: (ms: number, run: () => void) => () => void): CheckTimer {
   let cancel: (() => void) | null = null;
 

@@ -2,22 +2,22 @@ import type { JournalRecord } from "../engine/types";
 import { err, ok, type Result } from "../kernel/result";
 import type { Timing } from "../net/timing";
 
-/** One `persist` of an engine: records to append, or (`replace`) what the journal shall be from now on. */
+/** One engine `persist`: records to append or, with `replace`, the whole new journal. */
 export type JournalChange = { readonly records: readonly JournalRecord[]; readonly replace: boolean };
 
-/** Why a disk did not take what it was given. `TAKEN`: another tab has this site's disk now. */
+/** Why a write failed. `TAKEN` means another tab has taken over this site's disk. */
 export type JournalFailure = { readonly code: "FULL" | "TAKEN" | "BROKEN"; readonly message: string };
 
-/** A site's disk as its host writes to it: one write at a time. */
+/** A site's durable storage. The host issues one write at a time. */
 export type Disk = {
-  /** Keeps the changes whole or not at all. `done` comes once they are safe, or cannot be; never within the call. */
+  /** Writes atomically. Calls `done` asynchronously once the changes are durable or have failed. */
   readonly write: (
     changes: readonly JournalChange[],
     done: (result: Result<null, JournalFailure>) => void,
   ) => void;
 };
 
-/** Makes the changes to what a journal holds. */
+/** Applies changes to a journal in place. */
 export function changeRecords(held: JournalRecord[], changes: readonly JournalChange[]): void {
   for (const { records, replace } of changes) {
     if (replace) held.length = 0;
@@ -25,9 +25,9 @@ export function changeRecords(held: JournalRecord[], changes: readonly JournalCh
   }
 }
 
-/** A disk that lives as long as its owner, for bots: what it is given is safe at once. */
+/** An in-memory disk for bots. Writes take effect immediately. */
 type MemoryDisk = Disk & {
-  /** What a restart finds. */
+  /** The records that a restart would recover. */
   readonly read: () => readonly JournalRecord[];
   readonly wipe: () => void;
 };
@@ -46,11 +46,11 @@ export function createMemoryDisk(after: Timing["after"]): MemoryDisk {
   };
 }
 
-/** One input after the other: what comes while one is handled waits its turn, so nothing is re-entered. */
+/** Handles inputs one at a time. Inputs submitted meanwhile are queued, so the handler is never re-entered. */
 type Turns<Input> = {
-  /** False where it was not taken: after `stop`, or a full inbox, which drops what only `may` come. */
+  /** Returns false after `stop`, or if the inbox is full and `need` is "may". */
   readonly submit: (input: Input, bytes: number, need: "must" | "may") => boolean;
-  /** Nothing is handled, the inbox grows. */
+  /** Inputs queue up until `resume`. */
   readonly pause: () => void;
   readonly resume: () => void;
   readonly stop: () => void;
@@ -59,7 +59,7 @@ type Turns<Input> = {
 
 export function createTurns<Input>(calls: {
   readonly handle: (input: Input) => void;
-  /** Something was handled, and nothing more waits. */
+  /** Called after a run of inputs has been handled. */
   readonly onIdle: () => void;
   /** `handle` threw. */
   readonly onFailed: (thrown: unknown) => void;
@@ -89,7 +89,7 @@ export function createTurns<Input>(calls: {
   return {
     submit(input, bytes, need) {
       if (stopped) return false;
-      // While nobody is at work, nothing waits either.
+      // The inbox is empty unless handling or paused, so bypassing it preserves order.
       if (handling || paused) return inbox.push(input, bytes, need);
       work(input);
       return true;
@@ -109,15 +109,14 @@ export function createTurns<Input>(calls: {
   };
 }
 
-/** A queue with a bound: what a site has been told and has not handled yet. */
+/** A bounded queue of a site's unhandled inputs. */
 type Inbox<T> = {
-  /** False where the inbox is full and `need` is only "may": then nothing was kept. */
+  /** When full, drops a "may" item and returns false. "must" items are always queued. */
   readonly push: (item: T, bytes: number, need: "must" | "may") => boolean;
   readonly shift: () => T | undefined;
   readonly clear: () => void;
 };
 
-/** What waits at most, in a site that nobody has given another bound. */
 const usualItems = 5_000;
 const bytesMax = 32 * 1024 * 1024;
 
@@ -155,22 +154,21 @@ function createInbox<T>(itemsMax = usualItems): Inbox<T> {
 
 /** Turns an engine's numbered `persist`s into as few disk writes as possible. */
 type GroupCommit = {
-  /** Takes a change; it is written once `begin` is called while no other write is under way. */
+  /** Queues a change for the next `begin`. */
   readonly append: (seq: number, records: readonly JournalRecord[], replace: boolean) => void;
-  /** Has the disk write what waits, unless it is writing. */
+  /** Starts writing the queued changes, unless a write is in progress. */
   readonly begin: () => void;
-  /** Takes the disk's answer: the number up to which everything is safe, or why the disk is of no use. */
+  /** Completes a write. Returns the highest durable sequence number, or the failure. */
   readonly end: (result: Result<null, JournalFailure>) => Result<number, JournalFailure>;
 };
 
-/** Changes waiting for a disk before it is called broken. */
+/** A disk with this many queued changes is treated as broken. */
 const waitingMax = 10_000;
 
 /**
- * Group commit: changes that come while a write is under way are written together after it, so that one commit
- * acknowledges all of them. After a write of several changes `gather` delays the next one until the clients just
- * answered have sent their next operations; a single client never waits for others. `onAnswer` gets the disk's answer
- * when it comes, and hands it to `end` when it is this site's turn.
+ * Group commit: changes that arrive during a write go into the next one together. After a write of several changes,
+ * `gather` delays the next so that the clients just answered can join it; a lone client never waits. `onAnswer`
+ * receives the disk's result and must pass it to `end` through the site's input queue.
  */
 export function createGroupCommit(
   disk: Disk,
@@ -180,7 +178,7 @@ export function createGroupCommit(
   let waiting: JournalChange[] = [];
   let lastSeq = 0;
   let writingUpTo = 0;
-  /** Asked to write, or about to be. */
+  /** A write is in progress or scheduled. */
   let isWriting = false;
   let hadCompany = false;
 
@@ -194,7 +192,7 @@ export function createGroupCommit(
 
   return {
     append(seq, records, replace) {
-      // What a full replacement makes worthless need not be written.
+      // A replacement supersedes all queued changes.
       if (replace) waiting = [];
       waiting.push({ records, replace });
       lastSeq = seq;

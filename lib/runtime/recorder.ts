@@ -8,28 +8,30 @@ import type { TraceBody, TraceEvent } from "../protocol/trace";
 import type { Vector } from "../protocol/vector";
 import { createShipping, type Shipping, type ShippingOptions } from "./shipping";
 
-/** The observer of one site: turns what happens there into its trace, and ships it. */
+/** Records one site's trace and ships it to the server. */
 export type Recorder = Pick<Shipping, "stored" | "flush" | "close"> & {
   readonly record: (body: TraceBody) => void;
   /** Link events are recorded up to a rate; above it they are only counted. */
   readonly sent: (to: SiteId, message: SiteMessage) => void;
   readonly received: (from: SiteId, message: SiteMessage, stamp: CausalStamp) => void;
   readonly dropped: (from: NodeId, to: NodeId, why: string, size: number) => void;
-  /** What this trace has seen so far; travels with every message. */
+  /** The trace's current causal stamp, attached to every message. */
   readonly stamp: () => CausalStamp;
 };
 
 type RecorderOptions = ShippingOptions & {
   readonly site: SiteId;
-  /** Its place in the pod. */
+  /** The site's index in the pod. */
   readonly index: number;
-  /** Number of the first event: one more than what the server and `unsent` hold of this site. */
+  /** The first event number: one past the last that the server or `unsent` has for this site. */
   readonly firstE: number;
   /** The observer's clock and its error bound, and the site's own (skewed) wall clock. */
   readonly time: () => { readonly atMs: number; readonly errMs: number; readonly wallMs: number };
-  /** Called for each event as it is recorded. Its `vc` is empty: only the server knows the names that a row stands for. */
+  /**
+   * Called for each recorded event. Its `vc` is empty, because only the server can map `row` indexes to site names.
+   */
   readonly onEvent: (event: TraceEvent, row: string) => void;
-  /** An event was not recorded: too many link events, or nobody took the trace for too long. */
+  /** An event was dropped by the link-event rate limit or because the backlog is full. */
   readonly onSkipped: (name: "TRACE_RATE" | "TRACE_FULL") => void;
 };
 
@@ -38,13 +40,13 @@ const linkEventsPerSec = 40;
 const linkEventsBurst = 120;
 
 /**
- * The recorder of one incarnation. Numbers are given only to what is kept, so they have no gaps: an
- * event that finds the backlog full is counted, and a note tells how many there were.
+ * Creates the recorder for one incarnation. Only retained events are numbered, so there are no gaps. Events dropped
+ * by a full backlog are counted and reported in a note.
  */
 export function createRecorder(options: RecorderOptions): Recorder {
   const { site, index, timing } = options;
   let e = options.firstE - 1;
-  /** The vector clock (`protocol/clock-row.ts`). */
+  /** The vector clock, by pod index. */
   const row = [...new Array<number>(index).fill(0), e];
   let rowText: string | null = null;
   let hlc = zeroHlc;
@@ -52,7 +54,7 @@ export function createRecorder(options: RecorderOptions): Recorder {
   const allowLinkEvent = createRate(timing);
   const shipping = createShipping(options);
 
-  /** To a hundredth of a ms. Further digits are noise, and noise is what a trace cannot be packed for. */
+  /** Rounded to 0.01 ms. Further digits are noise and compress badly. */
   function time(): ReturnType<RecorderOptions["time"]> {
     const { atMs, errMs, wallMs } = options.time();
     return { atMs: rounded(atMs), errMs: rounded(errMs), wallMs: rounded(wallMs) };
@@ -101,12 +103,12 @@ export function createRecorder(options: RecorderOptions): Recorder {
     msg: string,
     size: () => number,
   ) {
-    // No figure depends on link events, so they must not crowd the record of writes out of the backlog.
+    // No metric depends on link events, so they must not crowd writes out of the backlog.
     if (!shipping.isBehind() && allowLinkEvent()) record({ kind, from, to, msg, size: size() });
     else options.onSkipped("TRACE_RATE");
   }
 
-  /** Nobody else may move this site's own counter. */
+  /** Merges a remote stamp, except for this site's own counter. */
   function witness(stamp: CausalStamp): void {
     stamp.row?.forEach((count, other) => {
       if (other !== index) row[other] = Math.max(row[other] ?? 0, count);
@@ -135,8 +137,8 @@ function rounded(ms: number): number {
 }
 
 /**
- * A token bucket: true while link events come slower than the rate. Above it there is none at all, since a few out of
- * many messages tell no story: only a pause fills the bucket again.
+ * A token bucket for link events. Fractional refills of an empty bucket are discarded, so sustained overload records
+ * nothing until it pauses: a sparse sample of messages would be of no use.
  */
 function createRate(timing: Timing): () => boolean {
   let tokens = linkEventsBurst;

@@ -4,72 +4,64 @@ import { withDittos } from "../protocol/clock-row";
 import { limits } from "../protocol/limits";
 import type { TraceEvent } from "../protocol/trace";
 
-/** Takes a site's trace to the server in batches: seldom, but at once where the class waits to see it. */
+/** Uploads a site's trace in periodic batches, and sooner for events that the class is watching for. */
 export type Shipping = {
   readonly isFull: () => boolean;
   /** More events are waiting than one batch holds, as when the site is offline. */
   readonly isBehind: () => boolean;
-  /** `row`: its vector clock (`protocol/clock-row.ts`). */
+  /** `row` is the event's encoded vector clock. */
   readonly add: (event: TraceEvent, row: string) => void;
-  /** What was added last is not to wait for its turn. */
+  /** Ships the latest event without waiting for the next tick. */
   readonly hurry: () => void;
-  /** The server keeps everything up to number `upTo`. */
+  /** Acknowledges that the server has stored all events up to `upTo`. */
   readonly stored: (upTo: number) => void;
-  /** Ships what has not gone out yet, without waiting for an answer: the page is going away. */
+  /** Ships unsent events without waiting for an acknowledgement, on page unload. */
   readonly flush: () => void;
   readonly close: () => void;
 };
 
 export type ShippingOptions = {
   readonly timing: Timing;
-  /** Sends a batch that fits one frame; the answer comes by `stored`. Called again with the same events until then. */
+  /** Sends a batch that fits one frame. Retried until `stored` acknowledges it. */
   readonly ship: (events: readonly TraceEvent[], rows: readonly string[]) => void;
   /**
-   * Names the present connection. Null while there is none, or where no batch is ever urgent. A batch in flight may
-   * be lost with its connection.
+   * Id of the current connection. Null while disconnected, or if no batch is ever urgent. A batch in flight may be
+   * lost with its connection.
    */
   readonly line: () => string | null;
   /** Events that an earlier page of this site recorded and could not send. */
   readonly unsent?: readonly RecordedEvent[];
 };
 
-/** An event and its vector clock (`protocol/clock-row.ts`). */
+/** An event and its encoded vector clock. */
 export type RecordedEvent = { readonly event: TraceEvent; readonly row: string };
 
 const batchMax = 500;
-/**
- * Most of the trace is read only after the run, and each batch of each tab costs the server: so they are sent seldom.
- */
+/** Batches are infrequent because each costs the server and most of the trace is read only after the run. */
 export const shipEveryMs = 1_000;
-/**
- * The outcomes of the student's own operations are sent sooner: the class watches its votes being counted on the
- * wall.
- */
+/** Delay for the outcomes of a student's own operations, which the projector shows live. */
 const hurryMs = 30;
-/** No thumb has more between two ticks. What a script does beyond them waits for its turn. */
+/** More urgent events per tick than a person can tap. Any beyond this wait for the tick. */
 const hurriedMost = 20;
-/** A batch without an answer goes out again after this. */
+/** Retry timeout for an unacknowledged batch. */
 const resendMs = 2_000;
 const backlogMax = 20_000;
-/**
- * More events than this between two ticks come from a script. None is urgent then: the processor is for its writes.
- */
+/** More events per tick than this imply a script. Urgent shipping then stops, leaving the CPU for writes. */
 const floodEvents = 2_000;
-/** Back-pressure: in such a flood the next batch waits for this many times the round trip of the last one. */
+/** Back-pressure: during a flood, wait this multiple of the last batch's round trip. */
 const floodRests = 4;
 
-/** Starts with nothing to ship. Events come with numbers that have no gaps. */
+/** Events must be added with consecutive numbers. */
 export function createShipping({ timing, ship: send, line, unsent = [] }: ShippingOptions): Shipping {
   let backlog = [...unsent];
   let shippedUpTo = 0;
   let shippedAt = 0;
   /**
-   * The connection over which the server last acknowledged a batch. Only there may a batch overtake one that is not
-   * acknowledged: a server that has just started accepts a first batch after a gap, and would then skip the events of
-   * the gap as known.
+   * The connection that carried the last acknowledgement. Batches may be pipelined only on it: a restarted server
+   * accepts a first batch after a gap, and would then discard the gap's events as duplicates.
    */
   let answeredOver = line();
-  /** The last batch had no room for all. In a class of forty, fifty writes fill one. */
+  /** The last batch could not hold the whole backlog. With forty sites, fifty writes fill one. */
   let wasFull = false;
   let isHurrying = false;
   let sinceTick = 0;
@@ -89,7 +81,7 @@ export function createShipping({ timing, ship: send, line, unsent = [] }: Shippi
     if (timing.now() >= restsUntil) ship();
   }
 
-  /** One batch at a time; one without an answer goes out again. */
+  /** Sends the next batch, or resends an unacknowledged one after the timeout. */
   function ship(): void {
     const first = backlog[0]?.event;
     if (first === undefined) return;
@@ -103,7 +95,7 @@ export function createShipping({ timing, ship: send, line, unsent = [] }: Shippi
     const batch = firstBatch(backlog, start);
     const last = batch.at(-1)?.event;
     if (last === undefined) return;
-    // A batch that overtakes does not put off the next try of one without an answer.
+    // A pipelined batch does not reset the retry timeout of an earlier one.
     if (e === first?.e) shippedAt = timing.now();
     shippedUpTo = last.e;
     wasFull = start + batch.length < backlog.length;
@@ -125,13 +117,13 @@ export function createShipping({ timing, ship: send, line, unsent = [] }: Shippi
     });
   }
 
-  /** Numbers have no gaps, so the first number says where each event stands. */
+  /** Event numbers are consecutive, so they map directly to backlog indexes. */
   function stored(upTo: number): void {
     answeredOver = line();
     const first = backlog[0]?.event;
     if (first === undefined || upTo < first.e) return;
     backlog = backlog.slice(upTo - first.e + 1);
-    // A long backlog does not wait for the next tick; a trickle does, or every event would travel alone.
+    // Drain a long backlog immediately. A short one waits for the tick, or every event would be sent alone.
     if (isFlooded) rest(floodRests * (timing.now() - shippedAt));
     else if (wasFull || backlog.length >= batchMax / 2) ship();
   }
@@ -155,7 +147,7 @@ export function createShipping({ timing, ship: send, line, unsent = [] }: Shippi
   };
 }
 
-/** As many of the events as fit one batch. One too large for any is shipped as a note in its place. */
+/** The events from `start` that fit one batch. An oversized event is replaced with a note. */
 export function firstBatch(backlog: readonly RecordedEvent[], start = 0): readonly RecordedEvent[] {
   const batch: RecordedEvent[] = [];
   let bytes = 2;

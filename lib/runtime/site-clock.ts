@@ -1,15 +1,15 @@
 import type { Now } from "../engine/types";
 
-/** The clocks of one site: what its engine is told the time is. */
+/** A site's monotonic and wall clocks, with injected skew and drift. */
 export type SiteClock = {
   readonly read: (trueMs: number) => Now;
-  /** Changes the skew of the wall clock and the rate of both, from `trueMs` on; neither jumps but by the skew. */
+  /** Sets the wall clock's skew and both clocks' drift from `trueMs` on. Only the skew causes a jump. */
   readonly set: (trueMs: number, skewMs: number, driftPpm: number) => void;
   /** How much true time passes while this site's clock counts `localMs`. */
   readonly trueDelayMs: (localMs: number) => number;
 };
 
-/** Creates a clock that is right. `epochMs` is the wall time at the start of the run. */
+/** Creates an accurate clock. `epochMs` is the wall time at the start of the run. */
 export function createSiteClock(epochMs: number): SiteClock {
   let fromTrueMs = 0;
   let fromMonoMs = 0;

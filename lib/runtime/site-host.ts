@@ -14,14 +14,13 @@ import { createGroupCommit, createTurns, type Disk, type JournalFailure } from "
 import type { Recorder } from "./recorder";
 
 /**
- * Everything that one site at work needs of the world. Whoever supplies these runs a site: a tab, a bot,
- * `/solo`, the simulator. None of them is ever called back within a call that it makes itself, but for
- * `send` over links in memory, which the host allows. `Frame` is what the links carry (see `Codec`).
+ * The I/O that a running site needs, supplied by a tab, a bot, `/solo` or the simulator. Ports are never re-entered,
+ * except `send` over in-memory links, which the host allows for. `Frame` is what the links carry (see `Codec`).
  */
 export type SitePorts<Frame> = {
-  /** The site's clocks, with whatever is wrong with them. */
+  /** The site's clocks, including injected faults. */
   readonly now: () => Now;
-  /** Runs `run` once, `ms` of the site's time from now, never within the call; the result cancels it. */
+  /** Calls `run` after `ms` of site time, never synchronously. Returns a cancel function. */
   readonly after: Timing["after"];
   readonly disk: Disk;
   /**
@@ -30,26 +29,26 @@ export type SitePorts<Frame> = {
    */
   readonly gather?: ((run: () => void) => void) | undefined;
   readonly codec: Codec<Frame>;
-  /** Hands a frame to the link; `message` is what it says, for whoever counts. */
+  /** Sends a frame. `message` is its unencoded content, for metrics. */
   readonly send: (to: SiteId, lane: Lane, frame: Frame, message: SiteMessage) => void;
   readonly coordinate: (message: SiteToCoordinator) => void;
   readonly trace: Pick<Recorder, "record" | "sent" | "received" | "dropped" | "stamp">;
-  /** The site handled something: what it shows may differ. */
+  /** The site handled input, so its snapshot may have changed. */
   readonly onChange: () => void;
-  /** The site stopped by itself and does nothing any more. Its trace says why already. */
+  /** The site halted itself. The reason is already in its trace. */
   readonly onStopped: (why: SiteStop) => void;
   /** A message was dropped; `name` is one of a fixed set. */
   readonly onDropped: (name: string) => void;
-  /** How much may wait for its turn; a test gives a small bound, so that seeds meet it. */
+  /** Inbox capacity. Tests lower it so that random runs hit the limit. */
   readonly inboxItems?: number | undefined;
 };
 
-/** Why a site stopped by itself: a rule that its engine states does not hold, or its disk failed. */
+/** Why a site halted itself: an engine assertion or a disk failure. */
 export type SiteStop =
   | { readonly type: "assertion"; readonly message: string }
   | { readonly type: "disk"; readonly failure: JournalFailure };
 
-/** An operation as it is asked of a site. `deadlineMs` after that its outcome is unknown. */
+/** A client request. Its outcome becomes unknown `deadlineMs` after submission. */
 export type SiteRequest = {
   readonly opId: OpId;
   readonly session: SessionId;
@@ -59,35 +58,35 @@ export type SiteRequest = {
 };
 
 /**
- * One incarnation of a site at work: it drives the engine, one input and every output in order, then the
- * next. It starts once and stops once; a restart is another host over what the disk holds.
+ * Runs one incarnation of a site. It feeds the engine one input at a time and executes all outputs in order. It
+ * starts and stops once; a restart creates a new host from the journal.
  */
 export type SiteHost<Frame> = {
-  /** `records` is what the disk held. */
+  /** `records` is the recovered journal. */
   readonly start: (records: readonly JournalRecord[]) => void;
   /** A frame from the link to `from`. */
   readonly receive: (from: SiteId, frame: Frame) => void;
-  /** `onTaken` runs when the site takes the message: one that is paused has not received it yet. */
+  /** `onTaken` runs when the message is dequeued, which a pause delays. */
   readonly coordination: (message: CoordinatorToSite, onTaken?: () => void) => void;
   readonly link: (peer: SiteId, up: boolean) => void;
-  /** `answer` is called at most once, and not at all while the site is paused: whoever asks has a deadline of its own. */
+  /** `answer` is called at most once, and not while the site is paused, so callers need their own timeout. */
   readonly ask: (request: SiteRequest, answer: (outcome: Outcome) => void, onTaken?: () => void) => void;
   readonly visibility: (hidden: boolean) => void;
-  /** What is injected into this site, but for its clocks. Paused: no handler runs, the inbox grows up to a bound, time goes on. */
+  /** Applies site faults other than clock faults. While paused, time passes and inputs queue up to the inbox limit. */
   readonly setCondition: (condition: SiteCondition) => void;
   readonly dismissDiscarded: () => void;
-  /** Stops like a killed process: no farewell, nothing more is written or sent. */
+  /** Stops abruptly, without writing or sending anything more. */
   readonly crash: () => void;
-  /** Gives the lease back if the engine holds one, then stops. */
+  /** Releases the lease if the engine holds one, then stops. */
   readonly leave: () => void;
   readonly snapshot: () => EngineSnapshot;
   readonly dataDigest: () => string;
 };
 
-/** Makes an input at the moment the engine takes it; null where there is nothing in it. */
+/** Builds an engine input when it is dequeued. Null skips it. */
 type Arrival = (now: Now) => EngineInput | null;
 
-/** Puts one incarnation together. Nothing runs before `start`. */
+/** Nothing runs until `start` is called. */
 export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): SiteHost<Frame> {
   const { now, after, trace } = ports;
   const { site } = engine.identity;
@@ -135,7 +134,7 @@ export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): 
     else ports.gather(() => void (turns.isStopped() || commitAll()));
   }
 
-  /** A slow disk is given a write only once its delay is over: a crash before that loses it. */
+  /** Applies the injected delay before the write, so a crash during the delay loses it. */
   function write(...[changes, done]: Parameters<Disk["write"]>): void {
     const { diskDelayMs } = condition;
     if (diskDelayMs === 0) ports.disk.write(changes, done);
@@ -206,8 +205,8 @@ export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): 
         turns.pause();
         timers.hold();
       } else {
-        // Messages that came during the pause go before overdue timers: one may tell of a newer epoch, which ends the
-        // lease that the timers would still act on.
+        // Handle queued messages before overdue timers: one may carry a newer epoch that ends the lease the timers
+        // would act on.
         turns.resume();
         timers.release();
       }
@@ -240,7 +239,7 @@ function send<Frame>(
   trace.dropped(site, to, frame.error, 0);
 }
 
-/** What a peer's frame says; null where it says nothing that is well formed. */
+/** Decodes a peer's frame into an engine input, or returns null if it is invalid. */
 function open<Frame>(
   site: SiteId,
   from: SiteId,
@@ -263,7 +262,7 @@ function sentenceOf(thrown: unknown): string {
   return thrown instanceof Error ? thrown.message : String(thrown);
 }
 
-/** What a student reads. */
+/** User-facing reason for a stop. */
 export function reasonOf(why: SiteStop): string {
   return why.type === "assertion" ? why.message : why.failure.message;
 }
@@ -273,9 +272,9 @@ type TimerSet = {
   readonly set: (id: TimerId, afterMs: number) => void;
   readonly cancel: (id: TimerId) => void;
   readonly clear: () => void;
-  /** From now on timers that are due wait for `release`. */
+  /** Defers expired timers until `release`. */
   readonly hold: () => void;
-  /** Lets those go that are late; what one of them cancels does not come any more. */
+  /** Fires the deferred timers, skipping any that an earlier one cancels. */
   readonly release: () => void;
 };
 
@@ -285,13 +284,13 @@ function createTimerSet(after: Timing["after"], onTimer: (id: TimerId) => void):
   const late = new Set<TimerId>();
   let isHeld = false;
 
-  /** No wake-up that was set before comes any more. */
+  /** Cancels the timer, even if it has expired and been deferred. */
   function stop(id: TimerId): void {
     cancels.get(id)?.();
     if (late.size > 0) late.delete(id);
   }
 
-  /** What it leaves in `cancels` does nothing any more, and goes when the engine sets or cancels the timer again. */
+  /** Leaves a harmless entry in `cancels` until the timer is next set or cancelled. */
   function expire(id: TimerId): void {
     if (isHeld) late.add(id);
     else onTimer(id);

@@ -7,7 +7,7 @@ import type { FinalState } from "../protocol/final-state";
 import type { SiteInspection } from "../protocol/lab/wire";
 import { limits } from "../protocol/limits";
 
-/** What the site holds, for the lab's report; null while it is down, and where it does not fit one frame. */
+/** A site's data for the lab report. Null if the site is down or the data exceeds one frame. */
 export function inspectionOf(engine: EngineSnapshot | null): SiteInspection {
   if (engine === null) return null;
   const { role, epoch, position, keys } = engine;

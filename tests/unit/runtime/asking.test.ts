@@ -6,14 +6,14 @@ const refusedAs = (value: unknown) => {
   return admitted.ok || admitted.error.status === "ok" ? "admitted" : admitted.error.error;
 };
 
-test("what is well formed is admitted, with its defaults", () => {
+test("a valid operation is admitted with defaults filled in", () => {
   expect(admitOperation({ f: "increment", key: "n" })).toEqual({
     ok: true,
     value: { f: "increment", key: "n", by: 1 },
   });
 });
 
-test("keys up to 128 characters and values up to 16 KB are admitted, larger ones refused by name", () => {
+test("keys over 128 characters and values over 16 KB are rejected with specific codes", () => {
   expect(refusedAs({ f: "get", key: "k".repeat(128) })).toBe("admitted");
   expect(refusedAs({ f: "get", key: "k".repeat(129) })).toBe("KEY_TOO_LONG");
   expect(refusedAs({ f: "put", key: "k", value: "v".repeat(16 * 1024 - 2) })).toBe("admitted");
@@ -25,7 +25,7 @@ test("keys up to 128 characters and values up to 16 KB are admitted, larger ones
   );
 });
 
-test("half of a character is refused wherever it stands, for no wire could carry it as it is", () => {
+test("a lone surrogate is rejected in any field", () => {
   expect(refusedAs({ f: "put", key: "k", value: "🦊" })).toBe("admitted");
   for (const half of ["a\ud83e", "\udd8a"]) {
     expect(refusedAs({ f: "put", key: half, value: 1 })).toBe("BAD_OPERATION");
@@ -35,7 +35,7 @@ test("half of a character is refused wherever it stands, for no wire could carry
   }
 });
 
-test("nonsense is refused in a sentence that names the place", () => {
+test("a malformed operation is rejected with a message that names the field", () => {
   for (const nonsense of [null, 7, "put x", {}, { f: "drop-table", key: "k" }, { f: "put", key: "" }]) {
     expect(refusedAs(nonsense)).toBe("BAD_OPERATION");
   }

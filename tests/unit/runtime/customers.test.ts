@@ -14,7 +14,7 @@ const sites = ["mumbai", "pune", "lima"] as SiteId[];
 const mumbai = sites[0] as SiteId;
 const session = "mumbai.1" as SessionId;
 
-/** People of Mumbai, whose sites are as far from each other as they stand in the list. */
+/** Clients in Mumbai. Latency between sites is proportional to their distance in `sites`. */
 function people(patch: ClusterPatch) {
   const timing = createFakeTiming();
   const down = new Set<string>();
@@ -63,7 +63,7 @@ const saved = (site: string): Outcome => ({
   ...{ status: "ok", value: 1, version: "v", servedBy: site, epoch: 1 },
 });
 
-test("[C120] a city's people go to their own site, to the next one once it has failed, and back when it has caught up", () => {
+test("[C120] clients use their local site, fail over to the next, and fail back once it has caught up", () => {
   const { timing, down, writes, asked, ask, answer } = people({ mode: "active-active" });
   const served = () => {
     ask();
@@ -87,7 +87,7 @@ test("[C120] a city's people go to their own site, to the next one once it has f
   expect(served()).toBe("mumbai");
 });
 
-test("what may have happened is asked again under its id where one log knows it, and nowhere else", () => {
+test("an unknown outcome is retried with the same id only if the system deduplicates", () => {
   const one = people({ preset: "postgres-async" });
   const opId = one.ask();
   one.timing.advance(1500);
@@ -101,7 +101,7 @@ test("what may have happened is asked again under its id where one log knows it,
   expect(many.told).toMatchObject([{ status: "unknown", error: "TIMEOUT" }]);
 });
 
-test("whoever is refused for the moment tries until its time is up; a refusal that is its own ends it at once", () => {
+test("transient errors are retried until the deadline, and permanent ones fail immediately", () => {
   const { timing, asked, told, ask, answer } = people({ preset: "postgres-async" });
   ask();
   answer(unserved("fail", "NO_LEASE"));
@@ -118,7 +118,7 @@ test("whoever is refused for the moment tries until its time is up; a refusal th
   expect(asked.length).toBeGreaterThan(6);
 });
 
-test("who comes from anywhere asks once", () => {
+test("clients without a home city do not retry", () => {
   const { timing, asked, told, ask } = people({ preset: "postgres-async" });
   ask(null);
   timing.advance(5000);

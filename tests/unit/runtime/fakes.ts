@@ -13,7 +13,7 @@ import { createFakeTiming } from "./fake-timing";
 export const mumbai = "mumbai" as SiteId;
 export const pune = "pune" as SiteId;
 
-/** A disk whose writes end when the test says so. */
+/** A disk whose writes the test completes manually. */
 function createManualDisk() {
   const groups: { changes: readonly JournalChange[]; end: (result: Result<null, JournalFailure>) => void }[] =
     [];
@@ -21,14 +21,14 @@ function createManualDisk() {
   return {
     disk,
     groups,
-    /** Ends the oldest write under way. */
+    /** Completes the oldest pending write. */
     finish: (result: Result<null, JournalFailure> = ok(null)) => groups.shift()?.end(result),
   };
 }
 
 /**
- * A host around an engine that the test scripts: `answer` says what each input leads to. `gather` is the world's own
- * loop, where the test has one.
+ * A site host around a scripted engine. `answer` maps each input to its outputs. `gather` stands in for the event
+ * loop.
  */
 export function createRig(
   answer: (input: EngineInput) => readonly EngineOutput[],
@@ -70,7 +70,7 @@ export function createRig(
     onStopped: (why) => stops.push(why),
     onDropped: (name) => dropped.push(name),
   });
-  /** Asks for a write as a client that waits 5 s; every answer that comes is in the list. */
+  /** Sends a write with a 5 s deadline and returns an array that collects the replies. */
   function ask(opId: OpId): readonly Outcome[] {
     const answers: Outcome[] = [];
     const op = { f: "put", key: "x", value: "A" } as const;

@@ -4,7 +4,7 @@ import { createPassedOver } from "../../../lib/runtime/customers";
 import { resolveCluster } from "../../../lib/scenario/cluster";
 import { driverOf } from "../../../lib/scenario/drivers";
 
-test("once every site has failed, clients begin a new round with whoever comes after the last", () => {
+test("once every site has failed, clients cycle through them again", () => {
   const cluster = resolveCluster({ preset: "galera" });
   if (!cluster.ok) throw new Error("galera does not resolve");
   const driver = driverOf(cluster.value);

@@ -32,7 +32,7 @@ function createRig(firstE = 1) {
 }
 const note = (text: string) => ({ kind: "note", text }) as const;
 
-test("events are numbered from where the server stands, without gaps, and are valid trace events", () => {
+test("events are valid and numbered consecutively from firstE", () => {
   const { recorder, timing, shipped, rows } = createRig(41);
   recorder.record(note("a"));
   recorder.record(note("b"));
@@ -42,7 +42,7 @@ test("events are numbered from where the server stands, without gaps, and are va
   for (const event of shipped[0] ?? []) expect(traceEventSchema.safeParse(event).success).toBe(true);
 });
 
-test("a write that comes from another site keeps the time that it had there", () => {
+test("a replicated write keeps its origin's wall time", () => {
   const { recorder, timing, shipped } = createRig();
   const stamps = {
     position: { epoch: 1, lsn: 1 },
@@ -58,7 +58,7 @@ test("a write that comes from another site keeps the time that it had there", ()
   expect(shipped[0]?.map(({ wallMs }) => wallMs)).toEqual([77, 1_000]);
 });
 
-test("a batch goes out again until it is stored, and what is stored never does", () => {
+test("a batch is resent until it is acknowledged", () => {
   const { recorder, timing, shipped } = createRig();
   recorder.record(note("a"));
   timing.advance(1_000);
@@ -71,7 +71,7 @@ test("a batch goes out again until it is stored, and what is stored never does",
   expect(shipped).toHaveLength(before);
 });
 
-test("a student's own vote overtakes what waits for its answer, but never over another connection", () => {
+test("a student's own vote is pipelined past an unacknowledged batch, but only on the same connection", () => {
   const { recorder, timing, shipped, connection } = createRig();
   const saved = (id: string) =>
     ({ kind: "ok", id: id as OpId, session: "s", f: "increment", key: "votes", arg: 1, value: 1 }) as const;
@@ -81,11 +81,11 @@ test("a student's own vote overtakes what waits for its answer, but never over a
   recorder.record({ ...saved("mumbai.1:1"), ...told });
   timing.advance(30);
   expect(shipped.map((batch) => batch.map(({ e }) => e))).toEqual([[1], [2]]);
-  // Somebody else's is in no hurry.
+  // Another site's operation is not urgent.
   recorder.record({ ...saved("pune.1:1"), ...told });
   timing.advance(30);
   expect(shipped).toHaveLength(2);
-  // What the old connection had taken may be lost: the server must not hear a later number first.
+  // The old connection's batches may be lost, so the server must not receive a later number first.
   connection.line = "second";
   recorder.record({ ...saved("mumbai.1:2"), ...told });
   timing.advance(1_000);
@@ -94,7 +94,7 @@ test("a student's own vote overtakes what waits for its answer, but never over a
   expect(shipped.at(-1)?.map(({ e }) => e)).toEqual([1, 2, 3, 4]);
 });
 
-test("a script's writes, one after the other, do not each hurry a batch", () => {
+test("rapid scripted writes do not each trigger an urgent batch", () => {
   const { recorder, timing, shipped } = createRig();
   const saved = { kind: "ok", session: "s", f: "increment", key: "votes", arg: 1, value: 1 } as const;
   for (let n = 1; n <= 200; n += 1) {
@@ -106,20 +106,20 @@ test("a script's writes, one after the other, do not each hurry a batch", () => 
   expect(shipped.at(-1)?.at(-1)?.e).toBe(200);
 });
 
-test("what another site had seen comes before what happens here afterwards", () => {
+test("events recorded after a receive are causally after the sender's stamp", () => {
   const { recorder, timing, shipped, rows } = createRig();
   const stale = { type: "stale", epoch: 1 } as const;
   recorder.received(pune, stale, { vc: {}, row: [0, 99, 0, 7], hlc: { l: 50_000, c: 3 } });
   recorder.record(note("after"));
   timing.advance(shipEveryMs);
   const after = shipped[0]?.at(-1);
-  // Nobody else moves this site's own counter.
+  // A remote stamp cannot advance this site's own counter.
   expect(rows).toEqual(["0,1,0,7", ""]);
   expect(recorder.stamp().row).toEqual([0, 2, 0, 7]);
   expect(after?.hlc).toEqual([50_000, 5]);
 });
 
-test("link events are recorded up to a rate, and what happened is always recorded", () => {
+test("only link events are rate-limited", () => {
   const { recorder, timing, shipped, skipped } = createRig();
   for (let n = 0; n < 1_000; n += 1) recorder.sent(pune, { type: "stale", epoch: 1 });
   recorder.record(note("promoted"));
@@ -133,7 +133,7 @@ test("link events are recorded up to a rate, and what happened is always recorde
   expect(events.at(-1)).toMatchObject({ kind: "note", text: "promoted", e: 121 });
 });
 
-test("link events that come faster than the rate are not recorded at all, until there is a pause", () => {
+test("no link events are recorded during sustained overload", () => {
   const { recorder, timing, skipped } = createRig();
   const send = () => recorder.sent(pune, { type: "stale", epoch: 1 });
   for (let n = 0; n < 120; n += 1) send();
@@ -147,7 +147,7 @@ test("link events that come faster than the rate are not recorded at all, until 
   expect(skipped).toHaveLength(100);
 });
 
-test("in a script's flood of writes the trace rests four times as long as a batch takes; then all of it goes out", () => {
+test("during a flood, shipping waits four round trips between batches and loses nothing", () => {
   const { recorder, timing, shipped } = createRig();
   const store = () => recorder.stored(shipped.at(-1)?.at(-1)?.e ?? 0);
   for (let n = 0; n < 500; n += 1) {
@@ -156,7 +156,7 @@ test("in a script's flood of writes the trace rests four times as long as a batc
     timing.advance(10);
     if (shipped.length > before) timing.after(40, store);
   }
-  // An answer takes 40 ms: with the rest that is five batches in each of the four seconds after the first tick.
+  // A 40 ms round trip plus backoff allows five batches in each of the four seconds after the first tick.
   expect(shipped.length).toBeGreaterThan(15);
   expect(shipped.length).toBeLessThanOrEqual(21);
   for (let n = 0; n < 20; n += 1) {
@@ -166,7 +166,7 @@ test("in a script's flood of writes the trace rests four times as long as a batc
   expect(shipped.flat().map(({ e }) => e)).toEqual(Array.from({ length: 15_000 }, (_, i) => i + 1));
 });
 
-test("what had no room in a batch follows as soon as that is stored, though it is only a few events", () => {
+test("the overflow of a full batch ships as soon as that batch is acknowledged", () => {
   const { recorder, timing, shipped } = createRig();
   for (let n = 0; n < 150; n += 1) recorder.record(note("long".repeat(100)));
   timing.advance(shipEveryMs);
@@ -175,7 +175,7 @@ test("what had no room in a batch follows as soon as that is stored, though it i
   expect(shipped.flat()).toHaveLength(150);
 });
 
-test("while nobody takes the trace it stays bounded, and a note tells what is missing", () => {
+test("the backlog is bounded, and a note counts the dropped events", () => {
   const { recorder, timing, shipped, skipped } = createRig();
   for (let n = 0; n < 20_500; n += 1) recorder.record(note("x"));
   expect(skipped).toHaveLength(500);
@@ -207,7 +207,7 @@ test("every batch fits a frame, and one event too large for any does not block t
   expect(shipped.flat()[0]).toMatchObject({ kind: "note" });
 });
 
-test("no clock that a peer may tell makes the server refuse this site's trace", () => {
+test("no valid peer clock can make this site's trace invalid", () => {
   const taken = [10 ** 15 - 1, 10 ** 15, Number.MAX_SAFE_INTEGER]
     .map((count) => new Array<number>(limits.sitesPerPod).fill(count))
     .filter((row) => clockRowSchema.safeParse(row).success);

@@ -4,7 +4,7 @@ import type { SiteId } from "../../../lib/protocol/ids";
 import type { SeatReport } from "../../../lib/protocol/lab/wire";
 import { createReporter } from "../../../lib/site/report";
 
-/** A site among so many others, whose links are a little slower each second. */
+/** A site with `others` peers, whose round-trip times rise each second. */
 function createRig(others: number) {
   const sent: SeatReport[] = [];
   const report = createReporter((told) => sent.push(told));
@@ -31,13 +31,13 @@ function createRig(others: number) {
   return { sent, second };
 }
 
-test("in a class of forty where all is well a seat reports every tenth second", () => {
+test("a healthy seat in a class of forty reports every ten seconds", () => {
   const { sent, second } = createRig(39);
   for (let n = 0; n < 21; n += 1) second();
   expect(sent).toHaveLength(3);
 });
 
-test("a change is reported at once, and so is everything to a server that has not heard it", () => {
+test("a changed status or a new connection triggers an immediate report", () => {
   const { sent, second } = createRig(39);
   second();
   second("first", "No leader.");
@@ -45,7 +45,7 @@ test("a change is reported at once, and so is everything to a server that has no
   expect(sent.map(({ cannotWrite }) => cannotWrite)).toEqual([null, "No leader.", "No leader."]);
 });
 
-test("a pod whose links are drawn reports how they do every second", () => {
+test("a small pod reports link metrics every second", () => {
   const { sent, second } = createRig(11);
   second();
   second();

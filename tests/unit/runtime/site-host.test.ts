@@ -13,7 +13,7 @@ const accepted: Outcome = { status: "ok", value: null, version: op1, servedBy: "
 const reply: EngineOutput = { type: "reply", opId: op1, outcome: accepted };
 const persist = (seq: number): EngineOutput => ({ type: "persist", seq, records: [], replace: false });
 
-test("one input is handled to its last output before the next, even when an output causes one", () => {
+test("all outputs of an input run before the next input, even one that they cause", () => {
   const order: string[] = [];
   const rig = createRig(
     (input) => {
@@ -36,7 +36,7 @@ test("one input is handled to its last output before the next, even when an outp
   expect(rig.recorded).toHaveLength(1);
 });
 
-test("nothing that waits for the disk is released before the disk has it, and one commit serves many", () => {
+test("replies wait for the disk, and queued changes share one commit", () => {
   let seq = 0;
   const rig = createRig((input) => {
     if (input.type === "client") return [persist(++seq), persist(++seq)];
@@ -57,7 +57,7 @@ test("nothing that waits for the disk is released before the disk has it, and on
   expect(persisted).toEqual([2, 6]);
 });
 
-test("those who write together go to the disk together, and nowhere when the site has crashed by then", () => {
+test("concurrent writes are group-committed, unless the site crashes first", () => {
   const tasks: (() => void)[] = [];
   const rig = createRig(
     (input) => (input.type === "client" ? [persist(1)] : []),
@@ -66,7 +66,7 @@ test("those who write together go to the disk together, and nowhere when the sit
   );
   const sizes = () => rig.disk.groups.map(({ changes }) => changes.length);
   rig.host.start([]);
-  // Nobody is known to come after the first one.
+  // The first write does not wait for others.
   for (const n of [1, 2, 3]) rig.ask(opIdOf(alice, n));
   expect(sizes()).toEqual([1]);
   rig.disk.finish();
@@ -83,7 +83,7 @@ test("those who write together go to the disk together, and nowhere when the sit
   expect({ tasks, groups: sizes() }).toEqual({ tasks: [], groups: [] });
 });
 
-test("a slow disk is asked once its delay is over, and not at all when the site has crashed by then", () => {
+test("a slow disk writes after its delay, unless the site crashes first", () => {
   const rig = createRig((input) => (input.type === "client" ? [persist(1)] : []));
   rig.host.setCondition({ ...healthySite, diskDelayMs: 500 });
   rig.host.start([]);
@@ -99,7 +99,7 @@ test("a slow disk is asked once its delay is over, and not at all when the site 
   expect(rig.disk.groups).toHaveLength(0);
 });
 
-test("a paused site begins no write: what a crash finds waiting then is lost", () => {
+test("a paused site starts no disk write", () => {
   const rig = createRig((input) => (input.type === "client" ? [persist(1)] : []));
   rig.host.start([]);
   rig.ask(op1);
@@ -111,7 +111,7 @@ test("a paused site begins no write: what a crash finds waiting then is lost", (
   expect(rig.disk.groups).toHaveLength(1);
 });
 
-test("a paused site handles nothing while time goes on, and then everything in order with the time it is then", () => {
+test("a paused site queues inputs, then handles them in order with the current time", () => {
   const rig = createRig((input) =>
     input.type === "start" ? [{ type: "set-timer", id: "heartbeat", afterMs: 100 }] : [],
   );
@@ -125,7 +125,7 @@ test("a paused site handles nothing while time goes on, and then everything in o
   expect(rig.inputs.map(({ now }) => now.mono)).toEqual([0, 5000, 5000]);
 });
 
-test("a paused site's inbox is bounded: what does not fit is dropped and counted, timers are kept", () => {
+test("a paused site's full inbox drops and counts messages but keeps timers", () => {
   const rig = createRig((input) =>
     input.type === "start" ? [{ type: "set-timer", id: "resend", afterMs: 1 }] : [],
   );
@@ -162,7 +162,7 @@ test("an operation that a paused site never answers is unknown after its deadlin
   expect(answers).toMatchObject([{ status: "unknown", error: "TIMEOUT" }]);
 });
 
-test("a crash says farewell to nobody: open operations are unknown, and nothing happens any more", () => {
+test("a crash makes pending operations unknown and stops all processing", () => {
   const rig = createRig((input) => (input.type === "client" ? [persist(1)] : [reply]));
   rig.host.start([]);
   const answers = rig.ask(op1);
@@ -175,7 +175,7 @@ test("a crash says farewell to nobody: open operations are unknown, and nothing 
   expect(rig.ask(op1)).toMatchObject([{ status: "fail", error: "SITE_DOWN" }]);
 });
 
-test("leaving lets the engine give its lease back, and then nothing more", () => {
+test("leave is the last input that the engine receives", () => {
   const rig = createRig(() => []);
   rig.host.start([]);
   rig.host.leave();
@@ -183,7 +183,7 @@ test("leaving lets the engine give its lease back, and then nothing more", () =>
   expect(rig.types()).toEqual(["start", "leave"]);
 });
 
-test("an engine whose assertion fails stops the site and says which, in its trace too; the caller sees no exception", () => {
+test("a failed engine assertion stops the site and is traced, without throwing to the caller", () => {
   const rig = createRig((input) => {
     if (input.type === "link") throw new Error("a log without gaps");
     return [];
@@ -205,7 +205,7 @@ test("a disk that fails stops the site", () => {
   expect(rig.stops).toEqual([{ type: "disk", failure }]);
 });
 
-test("what is no message is dropped by name and never reaches the engine", () => {
+test("invalid frames are counted by error and never reach the engine", () => {
   const rig = createRig(() => []);
   rig.host.start([]);
   const bytes = (text: string) => new TextEncoder().encode(text);
@@ -217,7 +217,7 @@ test("what is no message is dropped by name and never reaches the engine", () =>
   expect(rig.types()).toEqual(["start"]);
 });
 
-test("what one site sends the other receives as it was, its sender added by the link alone", () => {
+test("a message arrives unchanged, with its sender identified by the link", () => {
   const message = { type: "stale", epoch: 4 } as const;
   const sender = createRig((input) =>
     input.type === "link" ? [{ type: "send", to: pune, lane: "replication", message }] : [],

@@ -18,13 +18,13 @@ function holding(keys: Record<string, string>): EngineSnapshot {
   } as unknown as EngineSnapshot;
 }
 
-test("a site tells its values and the write behind each, in the shape that the server checks", () => {
+test("an inspection lists values and versions and matches the server's schema", () => {
   const told = siteInspectionSchema.parse(inspectionOf(holding({ "1": "A", "2": "B" })));
   expect(told?.state).toMatchObject({ role: "replica", epoch: 2, keys: { "1": "A", "2": "B" } });
   expect(told?.versions).toEqual({ "1": "a:1", "2": "a:2" });
 });
 
-test("a site that is down tells nothing, nor does one whose data fits no frame", () => {
+test("the inspection is null if the site is down or its data exceeds a frame", () => {
   expect(inspectionOf(null)).toBeNull();
   expect(inspectionOf(holding({ "1": "é".repeat(16_000), "2": "é".repeat(16_000) }))).toBeNull();
 });
