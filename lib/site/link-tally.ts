@@ -2,11 +2,11 @@ import { unreachable } from "../kernel/assert";
 import type { SiteId } from "../protocol/ids";
 import type { SiteMessage } from "../protocol/site/message";
 
-/** What a person cares to tell apart on a link. */
+/** The categories of link traffic shown in the UI. */
 export type TrafficKind = "data" | "ack" | "repair" | "page";
 export type LinkRate = Readonly<Partial<Record<TrafficKind, number>>>;
 
-/** Counts what was handed to each link since the counts were last taken. */
+/** Counts the messages sent on each link. `take` returns the counts and resets them. */
 export type LinkTally = {
   readonly count: (to: SiteId, kind: TrafficKind) => void;
   readonly take: () => ReadonlyMap<SiteId, LinkRate>;
@@ -28,7 +28,7 @@ export function createLinkTally(): LinkTally {
   };
 }
 
-/** Which kind of traffic a message is. An `append` or `ops` without content only keeps in touch. */
+/** Classifies a message. An empty `append` or `ops` is only a keep-alive. */
 export function kindOf(message: SiteMessage): TrafficKind {
   switch (message.type) {
     case "append":

@@ -10,35 +10,35 @@ import { byteCodec } from "../runtime/codec";
 import type { Recorder } from "../runtime/recorder";
 import { createSiteHost, type SiteHost, type SitePorts } from "../runtime/site-host";
 
-/** What a site on real links needs of whoever runs it: a tab, or the server for a bot. */
+/** The dependencies of a live site, supplied by a tab or, for a bot, by the server. */
 export type LinkedSiteOptions = Pick<
   SitePorts<Uint8Array>,
   "now" | "after" | "coordinate" | "disk" | "gather" | "onChange" | "onStopped" | "onDropped"
 > & {
   readonly identity: EngineIdentity;
   readonly parts: Parts;
-  /** Outlives the incarnation: its numbers go on. */
+  /** Outlives the incarnation, so event numbers continue across restarts. */
   readonly recorder: Recorder;
-  /** Puts what is wrong with the site's clocks in force. */
+  /** Applies clock skew and drift. */
   readonly setClock: (condition: SiteCondition) => void;
   readonly network: Omit<MeshOptions, "self" | "seed" | "events">;
-  /** What shares the links with the engine; a bot has nothing of the kind. */
+  /** The shared page, which uses the same links as the engine. Bots have none. */
   readonly page?: LinkedPage;
 };
 
-/** The shared page, as far as the links are concerned. */
+/** The shared page's link callbacks. */
 export type LinkedPage = {
   readonly onMessage: (from: SiteId, payload: Uint8Array) => void;
-  /** A link came up, or went down; `status` says how. */
+  /** A link came up or went down. */
   readonly onLink: (peer: SiteId, isUp: boolean, status: LinkStatus) => void;
   readonly onSent: (to: SiteId, message: SiteMessage) => void;
   /** The site is no longer paused. */
   readonly onResumed: () => void;
 };
 
-/** One incarnation of a data centre on real links: its engine, its mesh, its trace. It starts once and stops once. */
+/** One incarnation of a live site: its engine, mesh and trace. It starts and stops once. */
 export type LinkedSite = Pick<SiteMesh, "signal" | "dropped"> & {
-  /** `records` is what the disk held. Faults and peers come first, so that nothing is served outside of them. */
+  /** `records` is the recovered journal. Set faults and peers first, so that no request bypasses them. */
   readonly start: (records: readonly JournalRecord[]) => void;
   readonly setFaults: (faults: FaultState) => void;
   readonly setPeers: (peers: readonly Peer[]) => void;
@@ -49,11 +49,11 @@ export type LinkedSite = Pick<SiteMesh, "signal" | "dropped"> & {
   readonly up: () => readonly SiteId[];
   readonly sendPage: (to: SiteId, payload: Uint8Array) => void;
   readonly isPaused: () => boolean;
-  /** `crash`: like a killed process. `leave`: gives the lease back first. */
+  /** `crash` stops abruptly. `leave` releases the lease first. */
   readonly stop: (how: "crash" | "leave") => void;
 };
 
-/** Puts one incarnation together. Nothing runs before `start`. */
+/** Nothing runs until `start` is called. */
 export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
   const { identity, recorder, page, onChange } = options;
   const { site, incarnation } = identity;
@@ -110,7 +110,7 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
       if (wasPaused && !condition.paused) page?.onResumed();
       onChange();
     },
-    /** A new incarnation of a peer has a new link, and no link to it is up yet. */
+    /** Marks the link to a departed or restarted peer as down. */
     setPeers(peers) {
       const stays = (peer: SiteId) => incarnationOf(peers, peer) === incarnationOf(present, peer);
       for (const peer of [...up]) if (!stays(peer)) turned(peer, "connecting");

@@ -8,18 +8,18 @@ import type { LinkRate } from "./link-tally";
 type Told = {
   readonly engine: Pick<EngineSnapshot, "lagOps" | "discarded" | "diverged">;
   readonly links: readonly LinkInfo[];
-  /** Counts of the second just gone. */
+  /** Message counts for the last second. */
   readonly rates: ReadonlyMap<SiteId, LinkRate>;
   readonly cannotWrite: string | null;
 };
 
 export const reportEveryMs = 1_000;
-/** A report that says nothing new is sent only every so many times, in case that the server has dropped one. */
+/** An unchanged report is resent once in this many calls, in case the server dropped it. */
 const repeatEvery = 10;
 
 /**
- * Sends a seat's own account of itself, for console and screen, where it has changed. `to` names the connection and the
- * pod: with either the server forgets what it was told.
+ * Sends a seat's status for the console and projector when it changes. `to` identifies the connection and pod; a
+ * change of either forces a resend, because the server discards its copy.
  */
 export function createReporter(send: (report: SeatReport) => void): (to: string, told: Told) => void {
   let last = "";
@@ -40,7 +40,7 @@ function reportOf({ engine, links, rates, cannotWrite }: Told): SeatReport {
       to,
       status,
       via,
-      // No page draws the traffic of a large pod link by link.
+      // The UI does not draw per-link traffic for large pods.
       rttMs: isLarge ? null : rttMs,
       relayReason: relayReason?.slice(0, 200) ?? null,
       rate: isLarge ? {} : { ...rates.get(to) },

@@ -2,7 +2,7 @@ import type { EngineSnapshot } from "../engine/types";
 import type { Peer } from "../net/link";
 import type { FaultState } from "../protocol/faults";
 
-/** One incarnation, as far as starting and stopping it goes. */
+/** The lifecycle methods of one incarnation. */
 type Incarnation = {
   readonly setFaults: (faults: FaultState) => void;
   readonly setPeers: (peers: readonly Peer[]) => void;
@@ -11,40 +11,40 @@ type Incarnation = {
   readonly snapshot: () => EngineSnapshot;
 };
 
-/** A data centre as a process: it can be started, crashed and started again, each time with the disk that is left. */
+/** Manages a site's lifecycle: start, crash and restart from whatever is on its disk. */
 export type SiteProcess<Site> = {
-  /** Resolves when the site serves. A later start or a stop overtakes it. */
+  /** Resolves once the site has started, or a later start or stop has superseded this call. */
   readonly start: (incarnation: number) => Promise<void>;
-  /** Stops like a killed process. Resolves when the disk is wiped, if it shall be. */
+  /** Stops abruptly. With "lost", resolves once the disk is wiped. */
   readonly crash: (disk: "kept" | "lost") => Promise<void>;
-  /** Whoever runs the site goes away: gives the lease back and closes everything before it returns. */
+  /** Graceful shutdown: synchronously releases the lease and closes everything. */
   readonly leave: () => void;
-  /** The incarnation that runs now; null while there is none. */
+  /** Null while the site is down. */
   readonly running: () => Site | null;
-  /** What the site last showed; null before its first start. */
+  /** The latest snapshot, even while down. Null before the first start. */
   readonly snapshot: () => EngineSnapshot | null;
 };
 
 export type SiteProcessOptions<Site> = {
-  /** Gets everything ready for an incarnation; null once something has overtaken it. */
+  /** Acquires an incarnation's resources. Resolves to null if the start was superseded. */
   readonly prepare: (incarnation: number, isOvertaken: () => boolean) => Promise<Ready<Site> | null>;
-  /** What is in force when an incarnation starts. */
+  /** The fault state to apply at start. */
   readonly faults: () => FaultState;
   readonly peers: () => readonly Peer[];
   readonly wipe: () => Promise<void> | void;
   readonly onChange: () => void;
 };
 
-/** `create` puts the incarnation together; `abandon` lets go of what was made ready for one that is not wanted any more. */
+/** `create` builds the incarnation. `abandon` releases its resources if the start was superseded. */
 export type Ready<Site> = { readonly create: () => Site; readonly abandon: () => void };
 
-/** A process that is down. */
+/** The process is initially down. */
 export function createSiteProcess<Site extends Incarnation>(
   options: SiteProcessOptions<Site>,
 ): SiteProcess<Site> {
   let site: Site | null = null;
   let shown: EngineSnapshot | null = null;
-  /** Rises with every start and stop, so that a start that was overtaken notices. */
+  /** Incremented by each start and stop, to detect a superseded start. */
   let turn = 0;
 
   async function start(incarnation: number): Promise<void> {
@@ -55,7 +55,7 @@ export function createSiteProcess<Site extends Incarnation>(
     if (ready === null) return;
     if (isOvertaken()) return ready.abandon();
     site = ready.create();
-    // Nothing is ever served outside of the faults in force.
+    // Apply faults before starting, so that no request bypasses them.
     site.setFaults(options.faults());
     site.setPeers(options.peers());
     site.start();
@@ -84,7 +84,7 @@ export function createSiteProcess<Site extends Incarnation>(
   };
 }
 
-/** An engine that stopped on an assertion may not be able to show itself any more. */
+/** An engine that failed an assertion may also throw when snapshotted. */
 function lastView(site: Incarnation): EngineSnapshot | null {
   try {
     return site.snapshot();
