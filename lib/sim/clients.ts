@@ -13,33 +13,33 @@ import type { Schedule } from "./schedule";
 import type { SimSite } from "./site";
 import type { Trace } from "./trace";
 
-/** Where a client asks: inside a site, or as one of the world's, who may have a home. */
+/** Where a client runs: inside a site, or ("route") at the edge with an optional home city. */
 export type Whereabouts = { readonly site: SiteId | "route"; readonly home?: SiteId | undefined };
 
-/** Everybody who asks for operations: the world's clients, and those inside the sites. */
+/** All simulated clients, at the edge (`world`) and inside the sites. */
 export type Sessions = {
   /** `make` gets the operation's number in its session. */
   readonly invoke: (session: SessionId, at: Whereabouts, make: (n: number) => Operation) => void;
-  /** Settles a key by hand at a site, whatever it holds there. */
+  /** Resolves a conflict manually, replacing all of the key's values at a site. */
   readonly settle: (site: SiteId, key: string, value: Json) => void;
   readonly world: Customers;
-  /** Those inside a site. */
+  /** A site's local clients. */
   readonly inside: (site: SiteId) => Clients;
   readonly open: () => number;
-  /** The run is over: whatever is still open stays unknown. */
+  /** Ends all pending operations as unknown when the run finishes. */
   readonly giveUp: () => void;
 };
 
-/** Creates the clients of one run. `carry` takes a request from where its client is to a site. */
+/** Creates a run's clients. `carry` sends a request from the client's node to a site. */
 export function createSessions(options: {
   readonly hosts: readonly SimSite[];
   readonly schedule: Schedule;
   readonly trace: Trace;
   readonly timeoutMs: number;
   readonly retry: boolean;
-  /** What can be seen from a city; null is the edge. */
+  /** What clients can observe from a city, or with null from the edge. */
   readonly around: (home: SiteId | null) => Surroundings;
-  /** Whether the coordinator's word reaches a city. */
+  /** Whether the coordinator can reach a city. */
   readonly hears: (home: SiteId) => boolean;
   readonly carry: (from: NodeId, site: SiteId, request: ClientRequest, home?: SiteId) => void;
 }): Sessions {
@@ -62,7 +62,7 @@ export function createSessions(options: {
   const insides = new Map(options.hosts.map((host) => [host.site, createInside(host)]));
   const everybody = [world, ...insides.values()];
 
-  /** No link lies between them and their site, and they are told what it says. */
+  /** Local clients bypass the network and router, and see the site's replies unchanged. */
   function createInside({ site, isUp }: SimSite): Clients {
     return createClients({
       timing,

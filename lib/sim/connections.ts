@@ -3,23 +3,22 @@ import { type FaultState, noFaults } from "../protocol/faults";
 import { type NodeId, outsiders, type SiteId } from "../protocol/ids";
 import { type Conditions, type End, homeOf } from "./ends";
 
-/** What became of the connection between two ends. */
 export type ConnectionChange = { readonly a: End; readonly b: End; readonly up: boolean };
 
-/** What two nodes talk over, for whoever asks often. */
+/** A cacheable handle to the connection between two endpoints. */
 export type Connection = {
-  /** The number of the connection that a message of now travels on; null when there is none. */
+  /** Id of the current connection, or null if there is none. */
   readonly number: () => number | null;
 };
 
 /**
- * Which connections stand, as both ends know it. A cut is silence: nobody is told, and a crash or a
- * restart behind it is noticed only once the link is mended. A pulled cable and a crash are noticed.
+ * Connection state as the endpoints see it. A pulled cable or a crash is noticed. A cut is silent, and hides a crash
+ * or restart until the link is restored.
  */
 export type Connections = {
-  /** The same in both directions, and for as long as the pod runs. */
+  /** Symmetric, and stable for the pod's lifetime. */
   readonly between: (a: End, b: End) => Connection;
-  /** Compares with what is up and what is cut now; returns what changed, in a fixed order. */
+  /** Updates connections from node liveness and `faults`. Returns the changes in a deterministic order. */
   readonly refresh: (faults: FaultState) => readonly ConnectionChange[];
 };
 
@@ -35,8 +34,8 @@ type Pair = Connection & {
 };
 
 /**
- * Starts with no connection at all. `sites` come in pod order; `lifeOf` gives what tells a node's
- * incarnation, null while it is down.
+ * Starts with no connections. `sites` are in pod order. `incarnationOf` returns a getter for a node's incarnation,
+ * which is null while it is down.
  */
 export function createConnections(
   sites: readonly SiteId[],
@@ -61,7 +60,7 @@ export function createConnections(
     }
   }
 
-  /** The people of a city are met when they first need a site; they have known it for long. */
+  /** Lazily creates the connection from a city's clients to a site, as if it had always existed. */
   function met(a: End, b: End): Pair {
     const [site, people] = homeOf(a) === null ? [a, b] : [b, a];
     must(homeOf(people), "the two are of this pod");

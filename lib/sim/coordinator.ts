@@ -13,21 +13,21 @@ import type { View } from "../protocol/view";
 import { type CoordinatorHost, createCoordinatorHost } from "../runtime/coordinator-host";
 import type { Schedule } from "./schedule";
 
-/** The simulated coordinator: a store that lasts, and the process that works on it. */
+/** The simulated coordinator: a durable store and a restartable process. */
 export type SimCoordinator = {
   readonly start: (members: readonly SiteId[], cluster: Cluster) => void;
   readonly input: (make: (mono: number) => CoordinatorInput) => void;
-  /** As it was last stored: nobody hears of a view before. */
+  /** The last persisted view. Views are published only once durable. */
   readonly view: () => View;
-  /** What it believes now, for a picture. */
+  /** Its in-memory state, for display. */
   readonly snapshot: () => CoordinatorSnapshot;
-  /** Tells one process from the next. */
+  /** The process incarnation. */
   readonly life: () => number;
-  /** Kills the process, whatever it was about to do, and starts another from what the store holds. */
+  /** Kills the process and starts a new one from the store. */
   readonly restart: () => void;
-  /** While its store is out, nothing that it decides can be kept. */
+  /** Simulates a store outage, during which no decision can be persisted. */
   readonly setStoreOut: (isOut: boolean) => void;
-  /** Says how a site is stopped from outside (`stonith`): true when that incarnation certainly is. */
+  /** Sets the STONITH handler, which returns true if the incarnation has definitely stopped. */
   readonly setFence: (fence: Fence) => void;
 };
 
@@ -37,12 +37,12 @@ export type Fence = (site: SiteId, incarnation: number) => boolean;
 export function createSimCoordinator(options: {
   readonly create: () => Coordinator;
   readonly schedule: Schedule;
-  /** How long its store takes now. */
+  /** The store's current commit latency. */
   readonly commitMs: () => number;
   readonly send: (to: SiteId, message: CoordinatorToSite) => void;
   readonly record: (body: TraceBody) => void;
   readonly onView: () => void;
-  /** It failed, and another process has begun from the store. */
+  /** The coordinator threw and was restarted from its store. */
   readonly onFailed: (error: unknown) => void;
 }): SimCoordinator {
   const { schedule, create, record, send } = options;
@@ -51,7 +51,7 @@ export function createSimCoordinator(options: {
   let host: CoordinatorHost | null = null;
   let task: { readonly sites: readonly SiteId[]; readonly cluster: Cluster } | null = null;
   let lives = 0;
-  /** Ends a write to the store: a process that is killed takes with it what it was writing. */
+  /** Cancels the write in progress, which is lost when the process is killed. */
   let abandon: () => void = () => undefined;
   let fence: Fence = () => false;
   let isStoreOut = false;
@@ -71,7 +71,7 @@ export function createSimCoordinator(options: {
             done(!isStoreOut);
           });
         },
-        // The machine answers in a moment of its own: the present input is handled to the end first.
+        // Deferred so that the current input finishes first.
         fence: (site, incarnation, done) =>
           void schedule.after(0, () => void (fence(site, incarnation) && done())),
         onFailed(error) {
@@ -105,7 +105,7 @@ export function createSimCoordinator(options: {
   };
 }
 
-/** Nobody waits for what an operator's order came to: its refusal is written down. */
+/** No caller awaits a simulated operator command, so a refusal goes into the trace. */
 function refusalTo(record: (body: TraceBody) => void) {
   return (refused: string | null) => {
     if (refused !== null) record({ kind: "note", text: `Refused: ${refused}`.slice(0, 500) });

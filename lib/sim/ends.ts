@@ -5,24 +5,24 @@ import { cities } from "../scenario/cities";
 import { type Home, wayOf } from "../scenario/ways";
 import { geographicMs } from "./geography";
 
-/** The people of a city, who are at the edge for everybody else. */
+/** The endpoint of a city's clients. Other nodes see it as `edge`. */
 type PeopleOf = `edge@${string}`;
-/** Where a link of the simulated network ends. */
+/** An endpoint of a simulated link. */
 export type End = NodeId | PeopleOf;
 
 export function peopleOf(home: SiteId): PeopleOf {
   return `edge@${home}`;
 }
 
-/** Null for a node. */
+/** The home city of a client endpoint, or null for a node. */
 export function homeOf(end: End): SiteId | null {
   return end.startsWith("edge@") ? (end.slice(5) as SiteId) : null;
 }
 
-/** What is wrong with one direction between two ends. */
+/** Looks up the condition of one direction of a link. */
 export type Conditions = (faults: FaultState, from: End, to: End) => LinkCondition;
 
-/** The links of a pod, and the ways from the cities of its customers. */
+/** Covers links between nodes and between client cities and sites. */
 export function createConditions(sites: readonly City[]): Conditions {
   const homes = new Map<SiteId, Home>();
 
@@ -44,7 +44,7 @@ export function createConditions(sites: readonly City[]): Conditions {
   };
 }
 
-/** One way between two cities, as light and cables have it; 0 from a city to itself. */
+/** One-way geographic latency between two cities, 0 within a city. */
 export function distanceMs(sites: readonly City[], from: SiteId, to: SiteId): number {
   const placeOf = (id: SiteId) =>
     sites.find((site) => site.id === id) ?? cities.find((city) => city.id === id);

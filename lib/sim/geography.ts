@@ -5,10 +5,10 @@ import type { City } from "../scenario/cities";
 import type { Plan } from "../scenario/plan";
 
 const earthRadiusKm = 6371;
-/** Light in glass, less the detours that cables make: about two thirds of 200 km a millisecond. */
+/** Light travels 200 km/ms in fibre. Cable detours reduce that to about two thirds. */
 const kmPerMs = 140;
 
-/** The links of a scenario while nothing is wrong: those of coordinator and edge are perfect. */
+/** A scenario's fault-free link conditions. Coordinator and edge links have no latency or loss. */
 export function baselineOf({ sites, network }: Plan): Baseline {
   const byId = new Map<NodeId, City>(sites.map((city) => [city.id, city]));
   return (from, to): LinkCondition => {
@@ -20,7 +20,7 @@ export function baselineOf({ sites, network }: Plan): Baseline {
   };
 }
 
-/** One-way delay between two cities, in whole ms, so that no last bit of a sine can change a run. */
+/** One-way delay between two cities, rounded to whole ms so that floating-point differences cannot change a run. */
 export function geographicMs(a: City, b: City): number {
   const chord =
     half(b.lat - a.lat) + Math.cos(radians(a.lat)) * Math.cos(radians(b.lat)) * half(b.lon - a.lon);

@@ -8,38 +8,38 @@ import { type Conditions, type End, peopleOf } from "./ends";
 import type { Schedule } from "./schedule";
 import type { Said, Trace } from "./trace";
 
-/** One message on its way. */
+/** A message in flight. */
 export type Packet = Said & {
-  /** What the receiver gets, in whatever way it is written. */
+  /** The message as encoded for the receiver. */
   readonly frame: unknown;
-  /** What the sender's trace had seen. */
+  /** The sender's causal trace stamp. */
   readonly stamp: CausalStamp;
-  /** The customer's city, where `edge` stands for one. */
+  /** The client's home city, if one end is `edge`. */
   readonly home?: SiteId | undefined;
 };
 
-/** Every directed link between nodes. What happens to a message is the fault layer's own model. */
+/** The simulated network. Each direction of each link uses the same `FaultModel` as live tabs. */
 export type Network = {
-  /** Its sender has recorded that already; what becomes of it on the way is recorded here. */
+  /** Records drops and duplicates. The sender records the `send` event. */
   readonly send: (packet: Packet, lane: Lane) => void;
-  /** Puts other conditions in force; a link that is cut loses what is on its way. */
+  /** Applies a fault state. A cut link loses its messages in flight. */
   readonly apply: (faults: FaultState) => void;
   readonly condition: (from: End, to: End) => LinkCondition;
   /**
-   * A node is about to die. What it has put on the wire still arrives. What has not left it does not: what
-   * waits for a narrow link, and what was lost and would have to be sent again. Nor does what was for it.
+   * Call just before a node crashes. Messages it has already put on the wire still arrive. Those queued for bandwidth
+   * or retransmission are lost, as are those addressed to it.
    */
   readonly dies: (node: NodeId) => void;
 };
 
-/** On its way: the number of the connection that carries it is null where there was none when it was sent. */
+/** `connection` is the connection id at send time, or null if there was none. */
 type Flight = {
   readonly packet: Packet;
   readonly generation: number;
   readonly connection: number | null;
-  /** Its sender died after it had left: it needs no connection any more. */
+  /** The sender crashed after transmitting it, so it arrives without a connection. */
   isOrphan: boolean;
-  /** When it lands; whoever was to land it at another time leaves it alone. */
+  /** Arrival time. Deliveries scheduled for another time are stale and ignored. */
   atMs: number;
 };
 type Direction = {
@@ -50,7 +50,7 @@ type Direction = {
   readonly flights: Flight[];
 };
 
-/** Creates a network of healthy links. `deliver` gets what arrives, at the time at which it arrives. */
+/** Creates a network of healthy links. `deliver` is called at each packet's arrival time. */
 export function createNetwork(options: {
   readonly seed: number;
   readonly schedule: Schedule;
@@ -103,7 +103,7 @@ export function createNetwork(options: {
     });
   }
 
-  /** The link has not been cut since, and the connection that it was sent on still stands. */
+  /** True if the link has not been cut since, and the packet's connection is still up or it is an orphan. */
   function arrives(link: Direction, flight: Flight): boolean {
     return flight.generation === link.model.generation() && (flight.isOrphan || isCarried(link, flight));
   }
@@ -112,14 +112,14 @@ export function createNetwork(options: {
     return flight.connection !== null && flight.connection === connection.number();
   }
 
-  /** Whatever leaves from now on arrives later than this. */
+  /** Marks the packets already on the wire: those due within one transit time. */
   function orphan(link: Direction): void {
     const { delayMs, jitterMs } = link.condition;
     const lastMs = schedule.nowMs() + delayMs + jitterMs;
     for (const flight of link.flights) flight.isOrphan = flight.atMs <= lastMs && isCarried(link, flight);
   }
 
-  /** What is on its way to a link that has become faster arrives no later than what is sent now. */
+  /** When a link gets faster, packets in flight arrive no later than one sent now. */
   function hasten(link: Direction): void {
     const latest = link.model.latest(schedule.nowMs());
     for (const flight of link.flights) {
@@ -135,7 +135,7 @@ export function createNetwork(options: {
       const arrivals = link.model.offer(schedule.nowMs(), lane);
       if (arrivals.length === 0) trace.recordMessage(from, "drop", packet);
       if (arrivals.length > 1) trace.recordMessage(from, "duplicate", packet);
-      // For every message, and slow to iterate: whole numbers and fractions are kept in arrays of two kinds.
+      // Indexed loop on a hot path: iterators are slow when arrays alternate between integer and double elements.
       for (let copy = 0; copy < arrivals.length; copy += 1) fly(link, packet, arrivals[copy] as number);
     },
     apply(faults) {

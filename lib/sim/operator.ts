@@ -12,23 +12,22 @@ import { homeOf } from "./ends";
 import type { SimPod } from "./pod";
 import type { SimSite } from "./site";
 
-/** Whoever does what a timeline says: breaks, mends, starts and configures. */
+/** Executes a timeline's verbs against a simulated pod. */
 export type Operator = {
-  /** Does what a verb says, now. */
   readonly perform: (verb: Verb) => void;
-  /** Puts the scenario's network in force, and lets everybody connect who can. */
+  /** Applies the baseline network and establishes all possible connections. */
   readonly begin: () => void;
   readonly connect: () => void;
   readonly faults: () => FaultState;
-  /** The network is the scenario's again among these sites and the outsiders; the other sites are cut off. */
+  /** Restores the baseline among these sites, the coordinator and the edge. Isolates the other sites. */
   readonly healOnly: (sites: readonly SiteId[]) => void;
-  /** True when every link is as the scenario's network has it. */
+  /** True if every link is at its baseline. */
   readonly isNetworkWhole: () => boolean;
 };
 
 type SiteVerb = Exclude<Verb, FaultVerb | VerbOf<"op">>;
 
-/** Creates the operator of a pod. `baseline` is its network while nothing is wrong. */
+/** `baseline` gives the fault-free link conditions. */
 export function createOperator(pod: SimPod, baseline: Baseline): Operator {
   const { schedule, trace, coordinator, clients } = pod;
   const board = createFaultBoard(pod, baseline);
@@ -106,7 +105,7 @@ function crash(pod: SimPod, board: FaultBoard, site: SiteId, disk: "kept" | "los
   network.dies(site);
   crashed.crash(disk);
   if (disk === "lost") coordinator.input((mono) => ({ type: "forget", mono, site }));
-  // A process that is started again is not paused any more.
+  // A crash ends a pause.
   if (siteCondition(board.faults(), site).paused) board.putInForce(board.after({ do: "resume", site }));
   else board.connect();
 }
@@ -121,8 +120,8 @@ function configure({ coordinator, trace }: SimPod, { cluster: patch }: VerbOf<"c
 }
 
 /**
- * Whoever is in reach is switched off; whether one that is cut off still runs, nobody can know but a
- * provider, who reaches its machines beside its customers' network.
+ * Powers off a site if the coordinator can reach it. Only a managed provider, which has an out-of-band network, can
+ * fence a partitioned site.
  */
 function fence(pod: SimPod, board: FaultBoard, site: SiteId, incarnation: number): boolean {
   const faults = board.faults();
@@ -137,19 +136,18 @@ function fence(pod: SimPod, board: FaultBoard, site: SiteId, incarnation: number
   return true;
 }
 
-/** The faults of a pod: what is in force, and how more of them are put in force. */
+/** Holds a pod's fault state and applies changes to it. */
 type FaultBoard = {
   readonly faults: () => FaultState;
-  /** What a verb would make of the present faults. */
+  /** The fault state that a verb would produce, without applying it. */
   readonly after: (verb: FaultVerb) => FaultState;
   readonly putInForce: (faults: FaultState) => void;
-  /** The network is the scenario's again among these sites and the outsiders; the other sites are cut off. */
+  /** See `Operator.healOnly`. */
   readonly healOnly: (sites: readonly SiteId[]) => void;
-  /** Lets everybody connect who can now, and everybody notice who is gone. */
+  /** Refreshes connections and notifies their endpoints. */
   readonly connect: () => void;
 };
 
-/** Nothing is wrong yet. `baseline` is the pod's network while nothing is. */
 function createFaultBoard(pod: SimPod, baseline: Baseline): FaultBoard {
   const { hosts } = pod;
   const sites = hosts.map((host) => host.site);
@@ -176,7 +174,7 @@ function createFaultBoard(pod: SimPod, baseline: Baseline): FaultBoard {
     putInForce,
     healOnly(core) {
       const lost = sites.filter((site) => !core.includes(site));
-      // The lost are cut off in the same moment, so that the heal lets nothing of theirs through.
+      // Heal and isolate in one step, so that no traffic from the excluded sites gets through.
       putInForce(
         lost.reduce(
           (state, site) => reduceFaults(state, { do: "isolate", site }, sites, baseline),
@@ -197,7 +195,7 @@ function applyTo({ schedule, clock }: SimPod, host: SimSite, before: FaultState,
   host.setCondition(now);
 }
 
-/** What the network tells the two ends of a connection. */
+/** Notifies both endpoints of a connection change. */
 function tell({ host: hostOf, coordinator, clients }: SimPod, { a, b, up }: ConnectionChange): void {
   const host = hostOf(a as NodeId);
   if (host === undefined) return;

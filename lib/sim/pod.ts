@@ -38,40 +38,39 @@ export type SimPod = {
   readonly clock: (site: SiteId) => SiteClock;
   readonly coordinator: SimCoordinator;
   readonly clients: Sessions;
-  /** Sends the edge the present view if it lacks it: it may have been out of reach when that was new. */
+  /** Sends the current view to the edge if it missed it, for example during a partition. */
   readonly tellEdge: () => void;
-  /** Who stopped by itself, with its reason: a rule of its machine did not hold. */
+  /** Nodes that halted on a failed assertion, with the reason. */
   readonly stops: readonly string[];
 };
 
-/** What is kept of a run, and who looks on. */
+/** Options for tracing and instrumenting a run. */
 export type Watch = {
   readonly detail?: Detail;
   readonly inspect?: Inspect;
-  /** By default shared. */
+  /** Defaults to "shared". */
   readonly frames?: Frames | undefined;
-  /** The properties that the report is to hold the history against; by default all of them. */
+  /** The history checks to run. Defaults to all. */
   readonly checks?: readonly CheckName[] | undefined;
-  /** What the pod's sites and its coordinator run; by default the product's own. */
+  /** Defaults to `productionMachines`. */
   readonly machines?: Machines | undefined;
-  /** How much may wait at a site for its turn; by default as in a tab. */
+  /** Inbox capacity per site. Defaults to that of a tab. */
   readonly inboxItems?: number | undefined;
-  /** Whether to hold sites that have seen the same against each other after every step. */
+  /** Whether to check strong convergence after every step. */
   readonly digests?: boolean;
 };
 
-/** The state machines of a pod. A test of the checks hands in faulty ones. */
+/** Factories for a pod's state machines. Tests of the checkers inject faulty ones. */
 export type Machines = {
   readonly createEngine: (identity: EngineIdentity) => Engine;
   readonly createCoordinator: () => Coordinator;
 };
 
-/** The product's own. */
 export const sound: Machines = { createEngine, createCoordinator };
 
 /**
- * Builds the pod of a plan, everything in it switched off. `commitMs` is what a disk's commit takes now;
- * `onGone` is called when a site has stopped by itself, for the others to notice.
+ * Builds a plan's pod with all nodes stopped. `commitMs` returns the current disk latency. `onHalted` is called when
+ * a node halts itself, so that connections can be refreshed.
  */
 export function createPod(
   plan: Plan,
@@ -150,12 +149,12 @@ export function createPod(
       schedule.after(0, onGone);
     },
   });
-  /** A new primary says on its network that the moving address is its own. */
+  /** A new primary announces the floating address to the clients that can reach it. */
   function announce(site: SiteId): void {
     if (sight.reaches(site, null)) clients.world.of(null).announce(site);
     for (const [home, people] of clients.world.cities()) if (sight.reaches(site, home)) people.announce(site);
   }
-  /** A city with a site hears what its site can hear; any other is at the edge. */
+  /** Whether the coordinator can reach a city, through its site if it has one and otherwise through the edge. */
   function hears(home: SiteId): boolean {
     const ear = host(home)?.site ?? "edge";
     const { cut, pulled } = post.network.condition("coordinator", ear);
@@ -199,7 +198,7 @@ function headerOf(plan: Plan, sites: readonly SiteId[]): TraceHeader {
   return { v, lab: null, pod: "pod-1", seed: plan.seed, config: plan.cluster, sites: [...sites], startedAt };
 }
 
-/** Tells the incarnation of a node; null while it is down. The edge never fails. */
+/** Returns a getter for a node's incarnation, null while it is down. The edge never fails. */
 function lifeOf(host: SimSite | undefined): () => number | null {
   return () => (host === undefined ? 0 : host.isUp() ? host.incarnation() : null);
 }
@@ -208,7 +207,9 @@ function isClientView({ kind }: TraceBody): boolean {
   return kind === "invoke" || kind === "ok" || kind === "fail" || kind === "unknown";
 }
 
-/** What a site tells its trace. What a client sees is written down by `clients`, also while its site is paused or down. */
+/**
+ * A site's trace port. Client events are left to `clients`, which records them even while the site is paused or down.
+ */
 function traceOf(
   site: SiteId,
   trace: Trace,
@@ -231,13 +232,13 @@ function traceOf(
   };
 }
 
-/** What can be seen from outside the sites of a simulated pod. */
+/** What edge clients can observe of the sites. */
 type EdgeSight = {
-  /** From a city; null is the edge itself. */
+  /** From a city, or with null from the edge itself. */
   readonly from: (home: SiteId | null) => Surroundings;
-  /** What a site says of itself to the coordinator it would say to a check, too. */
+  /** Caches a site's heartbeat as its reply to health checks. */
   readonly overhear: (site: SiteId, message: SiteToCoordinator) => void;
-  /** Nothing is in the way between a site and whoever looks: no cut, and a process that runs. */
+  /** True if the site is running, not paused, and reachable in both directions. */
   readonly reaches: (site: SiteId, home: SiteId | null) => boolean;
 };
 

@@ -23,26 +23,25 @@ import type { Said, Trace } from "./trace";
 /** Sees every message as it is handed to the network. */
 export type Inspect = (from: NodeId, to: NodeId, message: unknown) => void;
 
-/** Everybody who can be sent something. */
+/** The possible recipients of a message. */
 export type Ends = {
   readonly host: (node: NodeId) => SimSite | undefined;
   readonly coordinator: SimCoordinator;
   readonly clients: Sessions;
 };
 
-/** Carries messages between nodes over the network, and hands each to the one it is for. */
+/** Sends messages over the simulated network and dispatches them to their recipients. */
 type Post = {
   readonly network: Network;
-  /** Carries a frame that one site has made for another, and has recorded. */
+  /** Sends a site-to-site frame. The sender has already traced it. */
   readonly carry: (from: SiteId, to: SiteId, lane: Lane, frame: unknown, message: SiteMessage) => void;
   readonly coordinate: (from: SiteId, message: SiteToCoordinator) => void;
   readonly command: (to: SiteId, message: CoordinatorToSite) => void;
   /**
-   * Takes a client's request to a site: over the edge's link, from the client's `home`, or from inside the site
-   * itself. The answer comes back the same way.
+   * Sends a client request from the edge, from the client's `home` or from inside the site. The reply takes the same
+   * route.
    */
   readonly request: (from: NodeId, site: SiteId, request: ClientRequest, home?: SiteId) => void;
-  /** Tells the edge of a view. */
   readonly tellEdge: (view: View) => void;
   /** The view that last reached the edge. */
   readonly edgeView: () => View | null;
@@ -50,7 +49,7 @@ type Post = {
 
 type EdgeAnswer = { readonly opId: OpId; readonly outcome: Outcome };
 
-/** Creates the post of one pod; `ends` is called once something arrives. */
+/** `ends` is a getter because the recipients are created after the transport. */
 export function createPost(options: {
   readonly seed: number;
   readonly schedule: Schedule;
@@ -85,7 +84,7 @@ export function createPost(options: {
     else site.host()?.receive(from, frame);
   }
 
-  /** A site takes a message when it handles it; one that is paused has not received it yet. */
+  /** Records receipt when the site handles the message, which a pause delays. */
   function deliverInside(packet: Packet, { site, host }: SimSite): void {
     if (packet.from === "coordinator") {
       const message = checked(coordinatorToSiteSchema, packet.frame as CoordinatorToSite);
@@ -105,7 +104,7 @@ export function createPost(options: {
     trace.recordMessage(packet.to, "recv", packet);
   }
 
-  /** A process that was killed meanwhile answers nobody outside of it. */
+  /** A site that has crashed meanwhile sends no reply. */
   function reply(from: SiteId, opId: OpId, outcome: Outcome, home: SiteId | undefined): void {
     if (!ends().host(from)?.isUp()) return;
     send({ from, to: "edge", name: "reply", opId, message: { opId, outcome } satisfies EdgeAnswer }, home);
@@ -125,7 +124,7 @@ export function createPost(options: {
     }
   }
 
-  /** What has travelled as text is validated, as everybody validates what comes from outside. */
+  /** Validates encoded messages, as a live node does. */
   function checked<Message>(
     schema: { readonly parse: (value: unknown) => Message },
     message: Message,
@@ -161,7 +160,7 @@ export function createPost(options: {
   };
 }
 
-/** A message between sites, as the trace names it. */
+/** Describes a site-to-site message for the trace. */
 export function saidOf(from: SiteId, to: SiteId, message: SiteMessage): Said {
   return { from, to, name: message.type, opId: opIdOf(message), message };
 }
@@ -171,12 +170,12 @@ function opIdOf(message: { readonly type: string; readonly opId?: OpId }): OpId 
 }
 
 /**
- * What travels between two nodes. `encoded`: text, read and validated at the other end, as between tabs.
- * `shared`: the object itself, at a third of the cost. Both come to the same run, and a test says so.
+ * How messages travel. `encoded` serialises and validates them, as between tabs. `shared` passes references at a
+ * third of the cost. A test checks that both give the same run.
  */
 export type Frames = "encoded" | "shared";
 
-/** The codec of the links between sites; what one of its frames is, nobody else needs to know. */
+/** Codecs for site-to-site links, with the frame type erased. */
 export const codecs: Readonly<Record<Frames, Codec<unknown>>> = {
   encoded: byteCodec as Codec<unknown>,
   shared: sharingCodec as Codec<unknown>,

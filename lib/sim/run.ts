@@ -18,25 +18,25 @@ import type { SimSite } from "./site";
 import { startTraffic } from "./workload";
 import { createWorld, startTimeline, type World } from "./world";
 
-/** One simulated run: everything that happened, and what it came to. */
+/** The trace and results of a simulated run. */
 export type Run = {
   readonly header: TraceHeader;
   readonly events: readonly TraceEvent[];
   readonly report: Report;
-  /** True when what was healed in the end came to rest in time. */
+  /** True if the healed sites became quiescent within the time limit. */
   readonly isSettled: boolean;
-  /** Two sites that had seen the same and held something else; null where none did, or nobody looked. */
+  /** Describes the first strong-convergence violation. Null if there was none or it was not checked. */
   readonly parted: string | null;
-  /** Who stopped by itself, and why: a rule of its machine did not hold. */
+  /** Nodes that halted on a failed assertion, with the reason. */
   readonly stops: readonly string[];
-  /** What it took: events of the simulator itself. */
+  /** Scheduler statistics. */
   readonly happened: Happened;
 };
 
-/** A pod at the end of its run, nobody's report of it yet. */
+/** A finished simulation, before its report is computed. */
 type Ended = { readonly world: World; readonly isSettled: boolean };
 
-/** Lets everything happen that a plan says, to its end. */
+/** Runs a plan to completion without computing a report. */
 export function simulate(plan: Plan, watch: Watch, meanwhile: (world: World) => void = () => {}): Ended {
   const world = createWorld(plan, watch);
   meanwhile(world);
@@ -49,8 +49,8 @@ export function simulate(plan: Plan, watch: Watch, meanwhile: (world: World) => 
 }
 
 /**
- * Runs a plan to its end. A function of plan and seed alone: equal calls give equal digests. `watch` says
- * what is kept; `meanwhile` may schedule what no scenario can say.
+ * Runs a plan and reports on it. Deterministic: the same plan and seed give the same digest. `setup` can schedule
+ * events that a scenario cannot express.
  */
 export function runPlan(plan: Plan, watch: Watch = {}, meanwhile?: (world: World) => void): Run {
   const digests = watch.digests === true ? createDigests() : null;
@@ -101,15 +101,15 @@ function siteAtEnd(host: SimSite): SiteAtEnd {
   return { site: host.site, state, versions: Object.fromEntries(versions), beside: besideOf(keys) };
 }
 
-/** Strong convergence: sites that have seen the same writes hold the same data, whatever the order was. */
+/** Checks strong convergence: sites that have seen the same writes, in any order, store the same data. */
 type Digests = {
-  /** The same machines, looked at after every step that puts anything on a disk, once it is there. */
+  /** Wraps the engines to sample their state at each `persist` and compare it once durable. */
   readonly over: (machines: Machines) => Machines;
-  /** The first two sites that had seen the same and held something else, as one sentence; null where none did. */
+  /** Describes the first violation, or null. */
   readonly parted: () => string | null;
 };
 
-/** Nothing has been seen. Active-active tells by a vector what a site has seen of the data; a quorum does not. */
+/** Compares active-active sites by version vector. Quorum sites have none and use `QuorumChecker`. */
 function createDigests(): Digests {
   const versions = createVersionsTaken();
   const first = new Map<string, Look>();
@@ -124,8 +124,7 @@ function createDigests(): Digests {
 
   function watched(engine: Engine): Engine {
     /**
-     * By journal commit. Only what is durable is compared: after a crash, other writes may have the numbers of those
-     * that were not.
+     * Samples awaiting their commit. Only durable state is compared, because a crash lets sequence numbers be reused.
      */
     let waiting: readonly { readonly seq: number; readonly look: Look }[] = [];
     return {
@@ -154,7 +153,7 @@ function createDigests(): Digests {
   };
 }
 
-/** What a site had seen, and a digest of what it held. */
+/** A site's version vector and data digest. */
 type Look = { readonly site: string; readonly seen: string; readonly data: string };
 
 function lookAt({ snapshot, dataDigest }: Engine): Look | null {
@@ -163,10 +162,10 @@ function lookAt({ snapshot, dataDigest }: Engine): Look | null {
   return { site, seen: `${canonicalJson(seen)} in generation ${view.generation}`, data: dataDigest() };
 }
 
-/** What the sites of a quorum show once they have taken in the same versions of a key, in whatever order. */
+/** Checks that quorum replicas that have applied the same versions of a key, in any order, return the same result. */
 type VersionsTaken = {
   readonly see: (site: SiteId, input: EngineInput, outputs: readonly EngineOutput[]) => void;
-  /** The first two owners of a key that had taken in the same versions and showed something else; null where none did. */
+  /** Describes the first violation, or null. */
   readonly parted: () => string | null;
 };
 
@@ -174,9 +173,8 @@ type Arrival = Extract<TraceBody, { kind: "append" | "apply" }>;
 type Shown = { readonly site: SiteId; readonly what: string };
 
 /**
- * No vector says what a site of a quorum has: versions of different keys travel by themselves, and a site
- * holds some keys only. So the trace is asked, key by key. A site that restarts may have lost versions that
- * were not on its disk yet, and is not judged any more.
+ * Quorum sites replicate keys independently and own only some, so this compares trace events per key. A restarted
+ * site may have lost unpersisted versions and is excluded.
  */
 function createVersionsTaken(): VersionsTaken {
   const taken = new Map<string, Set<string>>();

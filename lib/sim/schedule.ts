@@ -1,14 +1,14 @@
 import { createHeap } from "../kernel/heap";
 
-/** Virtual time. Events at the same time happen in the order in which they were asked for. */
+/** A discrete-event scheduler in virtual time. Simultaneous events run in the order they were scheduled. */
 export type Schedule = {
-  /** Milliseconds since the start of the run, in whole microseconds. */
+  /** Milliseconds since the start of the run, with microsecond resolution. */
   readonly nowMs: () => number;
-  /** Runs `run` once, `delayMs` from now (rounded to a microsecond); the result cancels it. */
+  /** Calls `run` after `delayMs`, rounded to a microsecond. Returns a cancel function. */
   readonly after: (delayMs: number, run: () => void) => () => void;
-  /** How many events have happened, and how many were waiting at most. */
+  /** The number of events executed and the peak queue length. */
   readonly count: () => Happened;
-  /** Runs every event up to and including `untilMs`, and leaves the time there. */
+  /** Runs all events up to and including `untilMs`, and advances the clock to it. */
   readonly runUntil: (untilMs: number) => void;
 };
 

@@ -10,36 +10,35 @@ import type { Plan } from "../scenario/plan";
 import type { SimSite } from "./site";
 import type { World } from "./world";
 
-/** How long the pod must look at rest, at this many looks in a row, to be believed. */
+/** The pod has settled once it is quiescent for `requiredQuietPolls` consecutive polls. */
 const lookMs = 100;
 const looks = 3;
 
 /**
- * The end of a run: everything is healed, resumed and restarted (`healOnly`: these sites alone, and the
- * others are cut off for ever); then time goes on until nothing more would happen, at most `settleMs`.
- * True when the healed sites came to rest.
+ * Ends a run: heals, resumes and restarts everything, then runs until quiescence or for at most `settleMs`. With
+ * `healOnly`, other sites stay isolated. Returns true if the healed sites settled.
  */
 export function settle(plan: Plan, world: World): boolean {
   const healed = healedHosts(plan, world);
   if (plan.healOnly !== undefined) world.healOnly(plan.healOnly);
   for (const verb of repairs(plan, world, healed)) world.perform(verb);
   let calm = 0;
-  // What is left is counted down: a sum of times need not be one that the clock, in whole microseconds, ever shows.
+  // Count down instead of comparing with a deadline, which the microsecond clock might never reach exactly.
   for (let leftMs = plan.settleMs; calm < looks && leftMs > 0; leftMs -= lookMs) {
     world.schedule.runUntil(world.schedule.nowMs() + Math.min(leftMs, lookMs));
-    // A machine that was switched off from outside comes back by itself.
+    // Fenced sites restart automatically.
     for (const { site } of healed.filter((host) => !host.isUp())) world.perform({ do: "restart", site });
     calm = isAtRest(world, healed) ? calm + 1 : 0;
   }
   return calm >= looks;
 }
 
-/** The sites that are whole in the end, in pod order. */
+/** The sites that are healed at the end of the run, in pod order. */
 export function healedHosts({ healOnly }: Plan, { hosts }: Pick<World, "hosts">): readonly SimSite[] {
   return healOnly === undefined ? hosts : hosts.filter(({ site }) => healOnly.includes(site));
 }
 
-/** What is still wrong and has to be put right, but for the clocks; nothing is recorded where nothing is wrong. */
+/** The verbs needed to clear the remaining faults, except clock faults. Empty for a healthy pod. */
 function repairs({ healOnly }: Plan, world: World, healed: readonly SimSite[]): readonly Verb[] {
   const faults = world.faults();
   const sites = healed.map(({ site }) => ({ site, condition: siteCondition(faults, site) }));
@@ -48,12 +47,12 @@ function repairs({ healOnly }: Plan, world: World, healed: readonly SimSite[]): 
   return repairsOf({ faults: { sites }, isWhole, down }).filter((verb) => verb.do !== "clock");
 }
 
-/** Every healed site obeys the same view, holds the same data, and nobody is owed an answer. */
+/** True if all healed sites have the same view and data, and no operation is pending. */
 function isAtRest({ clients, coordinator }: World, healed: readonly SimSite[]): boolean {
   if (clients.open() > 0) return false;
   const view = coordinator.view();
   if (view.phase !== "serving") return false;
-  // Who is served by a single server keeps nothing itself.
+  // In `single` mode, non-members store no data.
   const isHolder = ({ site }: SimSite) => view.cluster.mode !== "single" || view.members.includes(site);
   const holders = healed.filter(isHolder);
   const shots = holders.map((host) => host.snapshot());
@@ -75,7 +74,7 @@ function isAtRest({ clients, coordinator }: World, healed: readonly SimSite[]): 
   );
 }
 
-/** A majority will elect a primary if it has none, and that one will commit and show everything that all have. */
+/** True while a consensus majority has yet to elect a leader or to commit and apply its log. */
 function isDeciding({ cluster, members }: View, shots: readonly EngineSnapshot[]): boolean {
   const voters = votersOf({ cluster, members });
   const deciding = shots.filter(({ site }) => voters.includes(site));
@@ -83,7 +82,7 @@ function isDeciding({ cluster, members }: View, shots: readonly EngineSnapshot[]
   return !shots.some(({ role }) => role === "primary") || shots.some(({ lagOps }) => lagOps !== 0);
 }
 
-/** Nobody keeps anything for another, and whoever should show a key shows the same of it: siblings and fields, too. */
+/** True if no hints are pending and all owners of each key show the same version and value. */
 function ownersAgree(view: View, shots: readonly EngineSnapshot[]): boolean {
   if (shots.some(({ owed }) => owed > 0)) return false;
   const owners = placementOf(view);

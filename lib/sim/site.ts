@@ -8,26 +8,26 @@ import type { SiteClock } from "../runtime/site-clock";
 import { createSiteHost, type SiteHost, type SitePorts, type SiteStop } from "../runtime/site-host";
 import type { Schedule } from "./schedule";
 
-/** One simulated site: a disk and clocks that last, and the incarnation that runs on them, if any does. */
+/** A simulated site: a disk and clocks that survive crashes, and the running incarnation, if any. */
 export type SimSite = {
   readonly site: SiteId;
   readonly isUp: () => boolean;
   readonly isPaused: () => boolean;
   readonly incarnation: () => number;
-  /** What runs now; null while the site is down. */
+  /** Null while the site is down. */
   readonly host: () => SiteHost<unknown> | null;
   /** Starts the next incarnation from what the disk holds. */
   readonly start: () => void;
-  /** Also a site that is down can lose its disk. */
+  /** A site that is already down can still lose its disk. */
   readonly crash: (disk: "kept" | "lost") => void;
   readonly failDisk: () => void;
-  /** What is wrong with it, now and in later incarnations; its clocks have their own. */
+  /** Sets site faults for this and later incarnations. Clock faults are set on the clock. */
   readonly setCondition: (condition: SiteCondition) => void;
   readonly snapshot: () => EngineSnapshot;
   readonly dataDigest: () => string;
 };
 
-/** Creates a site that is down. `index` is its place in the pod. */
+/** Creates a stopped site. `index` is its position in the pod. */
 export function createSite(
   options: Omit<SitePorts<unknown>, "now" | "after" | "disk" | "onChange" | "onStopped" | "onDropped"> & {
     readonly site: SiteId;
@@ -37,7 +37,7 @@ export function createSite(
     readonly clock: SiteClock;
     readonly commitMs: () => number;
     readonly createEngine: (identity: EngineIdentity) => Engine;
-    /** It stopped by itself, and is down now. */
+    /** The site halted itself and is down. */
     readonly onStopped: (why: SiteStop) => void;
   },
 ): SimSite {
@@ -103,18 +103,18 @@ export function createSite(
 
 /** One site's disk in virtual time: what has been committed survives a crash, what has not is lost. */
 type SimDisk = Disk & {
-  /** What a restart finds. */
+  /** The records that a restart would recover. */
   readonly read: () => readonly JournalRecord[];
-  /** The site crashed: the commit under way is lost. */
+  /** Loses the commit in progress, as in a crash. */
   readonly abandon: () => void;
   readonly wipe: () => void;
-  /** The next write fails as a whole, and its site is told. */
+  /** Makes the next write fail atomically with an error. */
   readonly failOnce: () => void;
 };
 
 const nothing = () => undefined;
 
-/** Creates an empty disk; `commitMs` says how long a commit takes now. Nobody changes a record once it is written. */
+/** `commitMs` returns the current commit latency. Records are stored by reference and must not be mutated. */
 export function createDisk(schedule: Schedule, commitMs: () => number): SimDisk {
   const records: JournalRecord[] = [];
   let cancel: () => void = nothing;

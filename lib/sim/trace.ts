@@ -7,28 +7,28 @@ import type { CausalStamp } from "../protocol/site/message";
 import type { TraceBody, TraceEvent, TraceHeader } from "../protocol/trace";
 
 /**
- * How much of a run is kept. `whole`: every event with its causal stamp, and the digest. `outline`: what
- * a report is computed from; messages that are not about an operation, and all stamps, are left out.
+ * Trace level. `whole` keeps every event, causal stamps and a digest. `outline` keeps only what a report needs,
+ * omitting stamps and messages unrelated to an operation.
  */
 export type Detail = "whole" | "outline";
 
-/** What the observer writes down: every event of every node, on one true clock. */
+/** The events of all nodes, timed by the simulator's true clock. */
 export type Trace = {
   readonly detail: Detail;
-  /** Records something about a message; an outline keeps those about operations alone. */
+  /** Records a message event. An outline keeps it only if it concerns an operation. */
   readonly recordMessage: (node: NodeId, kind: MessageKind, said: Said) => void;
   readonly record: (node: NodeId, body: TraceBody) => void;
-  /** What a node has seen so far; travels with every message it sends. */
+  /** A node's current causal stamp, attached to every message it sends. */
   readonly stamp: (node: NodeId) => CausalStamp;
-  /** The node has received a message that carried `stamp`. */
+  /** Merges the stamp of a received message. */
   readonly witness: (node: NodeId, stamp: CausalStamp) => void;
   readonly events: () => readonly TraceEvent[];
-  /** Of the header and every line so far, as a trace file has them: equal digests mean equal runs. An outline has none. */
+  /** Digest of the trace file's contents so far. Equal digests mean identical runs. Empty for an outline. */
   readonly digest: () => string;
 };
 
 type MessageKind = "send" | "recv" | "drop" | "duplicate";
-/** A message as the trace names it: by its type, and by the operation it is about where there is one. */
+/** A message labelled for the trace with its type and operation id, if any. */
 export type Said = {
   readonly from: NodeId;
   readonly to: NodeId;
@@ -42,7 +42,6 @@ const noStamp: CausalStamp = { vc: {}, hlc: zeroHlc };
 /** The true time, and what a node's own wall clock shows. */
 type Time = { readonly nowMs: () => number; readonly wallMs: (node: NodeId) => number };
 
-/** Starts a trace. */
 export function createTrace(header: TraceHeader, time: Time, detail: Detail = "whole"): Trace {
   return detail === "whole" ? createWhole(header, time) : createOutline(time);
 }

@@ -8,7 +8,7 @@ import type { Schedule } from "./schedule";
 
 type Kind = keyof Traffic["mix"];
 
-/** Open loop: each row of traffic issues one operation every `everyMs`, whatever the last one did. */
+/** Open-loop workload: each traffic entry issues an operation every `everyMs` without waiting for replies. */
 export function startTraffic(plan: Plan, schedule: Schedule, clients: Pick<Sessions, "invoke">): void {
   for (const [i, traffic] of plan.traffic.entries()) {
     const next = generator(traffic, randomStream(plan.seed, `traffic#${i}`));
@@ -28,7 +28,7 @@ export function startTraffic(plan: Plan, schedule: Schedule, clients: Pick<Sessi
 function generator(traffic: Traffic, random: Random): (n: number) => Operation {
   const shares = Object.entries(traffic.mix).flatMap(([f, share = 0]) => [{ f: f as Kind, share }]);
   const total = shares.reduce((sum, { share }) => sum + share, 0);
-  /** What this row last wrote to each key: what its `cas` expects and its `remove` removes. */
+  /** This entry's last value for each key, used by `cas` and `remove`. */
   const last = new Map<string, string>();
   return (n) => {
     let left = random.unit() * total;
@@ -44,7 +44,7 @@ function generator(traffic: Traffic, random: Random): (n: number) => Operation {
   };
 }
 
-/** A record has so many fields, patched in turn: writes to two of them may meet, and writes to the same. */
+/** Fields are patched round-robin, so concurrent writes hit both the same and different fields. */
 const fields = 3;
 
 type Drawn = { readonly n: number; readonly value: string; readonly last: string | null };

@@ -4,16 +4,13 @@ import { baselineOf } from "./geography";
 import { createOperator, type Operator } from "./operator";
 import { createPod, type SimPod, type Watch } from "./pod";
 
-/** How long a commit to a disk takes: an SSD's flush, and what every write pays at least. */
+/** Disk commit latency, roughly an SSD flush. Every write takes at least this long. */
 const diskMs = 1;
 
-/** A pod that runs, and its operator. */
+/** A running simulated pod and its operator. */
 export type World = SimPod & Pick<Operator, "perform" | "connect" | "faults" | "healOnly" | "isNetworkWhole">;
 
-/**
- * Builds the world of a plan at time zero. Everybody has come up by then, on perfect links and disks,
- * so that a scenario begins with a pod at work. `watch` says what is kept of it.
- */
+/** Builds a plan's pod and boots it on zero-latency links and disks, so that it is already running at time zero. */
 export function createWorld(plan: Plan, watch: Watch = {}): World {
   let isBooting = true;
   const pod = createPod(
@@ -36,7 +33,7 @@ export function createWorld(plan: Plan, watch: Watch = {}): World {
   return { ...pod, ...operator };
 }
 
-/** Lets the timeline of a plan happen as time goes on. */
+/** Schedules the verbs in a plan's timeline. */
 export function startTimeline(plan: Plan, world: World): void {
   for (const { atMs, ...verb } of plan.timeline) {
     world.schedule.after(atMs, () => world.perform(verb as Verb));
