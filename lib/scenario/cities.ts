@@ -4,8 +4,8 @@ import type { SiteId } from "../protocol/ids";
 export type City = { readonly id: SiteId; readonly city: string; readonly lat: number; readonly lon: number };
 
 /**
- * The built-in places. A pod takes them in this order unless it is told otherwise, so the first ones
- * lie far apart on a map. `virginia` and `oregon` are the regions of large clouds rather than cities.
+ * The built-in locations. Pods assign them in this order by default, so the first ones are far apart on the map.
+ * `virginia` and `oregon` are cloud regions rather than cities.
  */
 export const cities: readonly City[] = [
   at("mumbai", "Mumbai", 19.08, 72.88),

@@ -4,7 +4,7 @@ import { impossibleCombination, possibleFencing } from "./combinations";
 import { defaultPreset, presets } from "./presets/all";
 import { jsonPath, type Problem } from "./problem";
 
-/** The first value of every axis. */
+/** The default value of every axis (configuration setting). */
 const plain: Cluster = {
   mode: "single",
   ack: "async",
@@ -33,8 +33,8 @@ const plain: Cluster = {
 };
 
 /**
- * The plain defaults of each mode. Where nobody is primary, clients go to the site nearest to them. A single
- * site needs nobody's leave to go on, cut off or not: nobody else could take over.
+ * Defaults per mode. Without a primary, clients use the nearest site. A single site needs no lease or fencing, even
+ * when partitioned, because nothing can replace it.
  */
 export const plainOf: Readonly<Record<ClusterMode, Cluster>> = {
   single: { ...plain, failover: "none", fencing: [] },
@@ -45,14 +45,14 @@ export const plainOf: Readonly<Record<ClusterMode, Cluster>> = {
 };
 
 /**
- * Every axis of the cluster that `patch` describes: its preset (or `base`, the cluster that is
- * running, or the default preset), then the axes that override it. A patch with a mode and neither
- * preset nor base has that mode's plain defaults. A change of mode keeps what both modes
- * understand (pace, decider, fencing, repair) and takes the new mode's defaults for the rest.
- * A combination that no system could run is an error: `path` is a JSON path within the patch and
- * `expected` a sentence. Axes that merely mean nothing in a mode are accepted and keep their value
- * for when the mode changes: `merge` with one writer; `sync`, `failover`, `fencing`, `readFrom`,
- * `writeAt` and `route: "primary"` with many. Which combinations are impossible is a table, `combinations.ts`.
+ * Resolves a patch to a complete cluster configuration. It starts from the patch's preset, else `base` (the running
+ * cluster), else the defaults of the patch's mode, else the default preset, and then applies the patch's axes.
+ *
+ * A mode change keeps the settings that both modes support (detector timing, failover, fencing, repair) and resets
+ * the rest. Axes that do not apply to a mode are accepted and retained: `merge` with a single writer; `sync`,
+ * `failover`, `fencing`, `readFrom`, `writeAt` and `route: "primary"` with several.
+ *
+ * An invalid combination (see `impossibleCombination`) is an error whose `path` is a JSON path into the patch.
  */
 export function resolveCluster(patch: ClusterPatch, base?: Cluster): Result<Cluster, Problem> {
   const start = startOf(patch, base);
@@ -91,7 +91,7 @@ function override(start: Cluster, patch: ClusterPatch): Cluster {
   const failover = axes.failover ?? inMode.failover;
   return {
     ...inMode,
-    // With another decider only the fencing levels that it supports are kept.
+    // Keep only the fencing levels that the failover method supports.
     fencing: possibleFencing(failover, inMode.fencing),
     ...defined(axes),
     sync: withoutNo({ ...inMode.sync, ...defined(sync ?? {}) }, "unclean"),
@@ -109,8 +109,8 @@ function override(start: Cluster, patch: ClusterPatch): Cluster {
 function moved(from: Cluster, mode: ClusterMode): Cluster {
   const to = plainOf[mode];
   const { heartbeatMs, timeoutMs } = from.detector;
-  // A decider belongs to its mode: Raft elects leaders of its own log only, consensus needs no lease, and a single
-  // site has no failover.
+  // Failover methods are mode-specific: Raft elections need a Raft log, consensus needs no lease, and a single site
+  // has no failover.
   const kindOf = (each: ClusterMode) => (each === "single" || each === "consensus" ? each : "others");
   const isKept = kindOf(from.mode) === kindOf(mode);
   const { failover, fencing } = isKept ? from : to;
@@ -118,17 +118,14 @@ function moved(from: Cluster, mode: ClusterMode): Cluster {
   return { ...to, detector, failover, fencing, repair: from.repair };
 }
 
-/**
- * An axis that a later version added is left out while it is false, so that a cluster still equals one
- * that was stored before.
- */
+/** Omits an optional flag when it is false, so that the cluster equals one stored by a version without that flag. */
 function withoutNo<T extends object, Axis extends keyof T>(axes: T, later: Axis): T {
   if (axes[later] !== false) return axes;
   const { [later]: _, ...rest } = axes;
   return rest as T;
 }
 
-/** An optional axis may be present and undefined; then it overrides nothing. */
+/** Drops undefined properties so that they override nothing when spread. */
 function defined<T extends object>(axes: T): { [Axis in keyof T]: Exclude<T[Axis], undefined> } {
   const entries = Object.entries(axes).filter(([, value]) => value !== undefined);
   return Object.fromEntries(entries) as { [Axis in keyof T]: Exclude<T[Axis], undefined> };

@@ -6,17 +6,17 @@ type Axis = keyof Cluster;
 type Decider = Cluster["failover"];
 
 /**
- * A combination that no system could run: the axes it is about, the one most to blame first, and the
- * sentence that says what would do and why; null where the combination is fine.
+ * A validation rule. `axes` lists the settings involved, most likely culprit first. `broken` returns the error
+ * message, or null if the cluster is valid.
  */
 type Rule = { readonly axes: readonly Axis[]; readonly broken: (cluster: Cluster) => string | null };
 
-/** Deciders under which the coordinator can grant leases. The others have no store for them. */
+/** Failover methods under which the coordinator can grant leases. The others have no lease store. */
 const withLeases: readonly Decider[] = ["lease", "managed", "manual", "none"];
-/** Deciders that can switch a machine off (STONITH): they act from outside the sites. */
+/** Failover methods that can power off a machine (STONITH), because they run outside the sites. */
 const withStonith: readonly Decider[] = ["lease", "topology", "managed", "manual"];
 
-/** The fencing that a decider can have at all; what a patch leaves open is cut down to it. */
+/** Filters `fencing` to the levels that the failover method supports. */
 export function possibleFencing(failover: Decider, fencing: Cluster["fencing"]): Cluster["fencing"] {
   return fencing.filter((level) => {
     if (level === "lease-request" || level === "lease-tick") return withLeases.includes(failover);
@@ -32,7 +32,7 @@ const whyAlone: Readonly<Partial<Record<ClusterMode, string>>> = {
   consensus: "a majority acknowledges every write",
 };
 
-/** Where forgetting a deletion after a time would mean nothing. */
+/** Why each of these merge rules cannot expire tombstones by time. */
 const whyNoGrace: Readonly<Partial<Record<Cluster["merge"], string>>> = {
   crdt: "Yjs keeps the ids of deleted characters and entries permanently",
   bounded: "its keys use Yjs, which keeps tombstones permanently, and its counters cannot be deleted",
@@ -253,7 +253,7 @@ const rules: readonly Rule[] = [
   },
 ];
 
-/** The first combination in a cluster that no system could run; the path points into the patch that made it. */
+/** Returns the first invalid combination of settings, with a path into the patch that caused it. */
 export function impossibleCombination(cluster: Cluster, patch: ClusterPatch): Problem | null {
   for (const { axes, broken } of rules) {
     const expected = broken(cluster);
@@ -271,7 +271,7 @@ function fieldOf(axis: Axis, { detector, repair }: ClusterPatch): readonly strin
   return [detector?.timeoutMs === undefined ? "heartbeatMs" : "timeoutMs"];
 }
 
-/** What a cluster asks of a pod that this one does not have: too few sites, or sites of another name. */
+/** Checks a cluster against a pod's sites. Reports too few sites, unknown sites or an invalid replication tree. */
 export function unfitFor(cluster: Cluster, sites: readonly SiteId[]): Problem | null {
   const { mode, ack, sync, guard, monitors, failover, store, mayLead = sites.length } = cluster;
   const others = sites.length - 1;
@@ -304,7 +304,7 @@ export function unfitFor(cluster: Cluster, sites: readonly SiteId[]): Problem | 
   return noTree === null ? null : { path: jsonPath(["upstream"]), expected: noTree };
 }
 
-/** A quorum must be reachable on a good day: among all sites, or (`local`) among those of the smaller region. */
+/** R and W must be attainable with every site up; for scope `local`, within the smaller region. */
 function unfitQuorum({ quorum: { n, r, w, scope } }: Cluster, sites: number): Problem | null {
   if (scope === "each") return null;
   const owners = Math.min(n, sites);
@@ -325,7 +325,7 @@ function tooFew(path: readonly string[], wanted: number, most: number, why: stri
   return { path: jsonPath(path), expected };
 }
 
-/** Why these upstreams are no tree of `members`, as the sentence of a refusal; null where they are one. */
+/** Returns an error message if the upstreams do not form a tree over `members`, otherwise null. */
 export function whyNoTree(upstream: Cluster["upstream"], members: readonly SiteId[]): string | null {
   const named = Object.entries(upstream).flatMap(([site, from]) => [
     site as SiteId,
@@ -344,7 +344,7 @@ export function whyNoTree(upstream: Cluster["upstream"], members: readonly SiteI
   return null;
 }
 
-/** The sites passed from `start` until it comes round to itself; null where it never does. */
+/** The upstream cycle through `start`, or null if there is none. */
 function cycleFrom(upstream: Cluster["upstream"], start: SiteId): readonly SiteId[] | null {
   const passed = [start];
   for (let at = upstream[start] ?? null; at !== null; at = upstream[at] ?? null) {

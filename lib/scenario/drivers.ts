@@ -4,14 +4,14 @@ import { presets } from "./presets/all";
 import type { Driver } from "./presets/preset";
 import { systemOf } from "./system-of";
 
-/** What most drivers have in common: they notice within a second, and try until their caller gives up. */
+/** Typical driver behaviour: time out after a second and retry with backoff until the caller gives up. */
 const usual: Driver = {
   route: null,
   ...{ attemptMs: 1000, attempts: 10, pauseMs: 100, longestPauseMs: 800 },
   ...{ fall: 1, backAfterMs: 1000, needsCaughtUp: false },
 };
 
-/** By the kind of system, where its preset says nothing else. */
+/** Driver defaults for a cluster type, before the preset's overrides. */
 function kindOf(cluster: Cluster): Driver {
   // A write that cannot safely be retried gets a longer timeout.
   const driver = knowsRepeats(cluster) ? usual : { ...usual, attemptMs: 2000 };
@@ -20,7 +20,7 @@ function kindOf(cluster: Cluster): Driver {
   return cluster.mode === "active-active" ? { ...driver, fall: 3, needsCaughtUp: true } : driver;
 }
 
-/** How the clients of a cluster behave: as its preset says, else like those of its kind. */
+/** The client driver's retry and failover policy: the cluster type's defaults, overridden by its preset. */
 export function driverOf(cluster: Cluster): Driver {
   const name = systemOf(cluster);
   return { ...kindOf(cluster), ...presets.find((preset) => preset.name === name)?.driver };

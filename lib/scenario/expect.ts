@@ -5,7 +5,7 @@ import type { Expectation } from "./schema";
 type Facts = Pick<Report, "metrics" | "final" | "checks">;
 type Verdict = Report["expect"][number];
 
-/** Holds a scenario's expectations against what happened; `actual` is what was found instead. */
+/** Evaluates a scenario's expectations against a run. `actual` is the observed value. */
 export function judge(expectations: readonly Expectation[], facts: Facts): Verdict[] {
   return expectations.map((expectation) => ({ expectation, ...check(expectation, facts) }));
 }
@@ -17,7 +17,7 @@ function check(expectation: Expectation, facts: Facts): Omit<Verdict, "expectati
   return checkFinal(expectation, facts);
 }
 
-/** A verdict is met by itself alone: `unknown` is not `holds`. */
+/** Verdicts must match exactly: `unknown` does not satisfy `holds`. */
 function checkVerdict(
   { check, verdict }: Extract<Expectation, { check: string }>,
   { checks }: Facts,
@@ -26,7 +26,7 @@ function checkVerdict(
   return { ok: actual === verdict, actual };
 }
 
-/** A metric without a value meets no bound; it equals null alone. */
+/** A null metric fails every bound and satisfies only `equals: null`. */
 function checkMetric(
   { metric, atMost, atLeast, equals }: Extract<Expectation, { metric: string }>,
   { metrics }: Facts,

@@ -10,13 +10,13 @@ import { unfitFor } from "./combinations";
 import { jsonPath, type Problem, problemOf, withGiven } from "./problem";
 import { type ScenarioFile, scenarioSchema } from "./schema";
 
-/** A scenario that can be run: every name looked up, every axis resolved, the timeline in order. */
+/** A validated, runnable scenario: cities looked up, cluster resolved and timeline sorted. */
 export type Plan = Omit<ScenarioFile, "sites" | "cluster"> & {
   readonly sites: readonly City[];
   readonly cluster: Cluster;
 };
 
-/** Reads a scenario from parsed JSON or YAML. An error is the first thing that is wrong with it. */
+/** Validates parsed JSON or YAML as a scenario. Returns the plan or the first problem. */
 export function planOf(value: unknown): Result<Plan, Problem> {
   const plan = planFrom(value);
   return plan.ok ? plan : err(withGiven(plan.error, value));
@@ -97,7 +97,7 @@ function fieldNaming(verb: Verb, node: NodeId): readonly PropertyKey[] {
   return ["groups", group, verb.groups[group]?.indexOf(node) ?? 0];
 }
 
-/** Each `configure` must lead to a cluster that a system could run, from the one before it. */
+/** Each `configure`, applied in time order, must produce a valid cluster. */
 function configureProblem(
   { timeline }: ScenarioFile,
   start: Cluster,
@@ -129,7 +129,7 @@ function trafficProblem({ traffic }: ScenarioFile, sites: readonly SiteId[]): Pr
   return { path: jsonPath(["traffic"]), expected };
 }
 
-/** Why a plan cannot be run to its end: all that happens at every site is kept until the report is written. */
+/** Rejects plans with too many operations: every site's events stay in memory until the report is written. */
 export function tooLarge({ traffic, durationMs, sites }: Plan): Problem | null {
   const asked = traffic.map(({ fromMs, toMs = durationMs, everyMs }) =>
     Math.max(0, Math.ceil((Math.min(toMs, durationMs) - fromMs) / everyMs)),
@@ -142,7 +142,7 @@ export function tooLarge({ traffic, durationMs, sites }: Plan): Problem | null {
   return { path: jsonPath(["traffic"]), expected };
 }
 
-/** Who sits inside a site lives there; a client of the world may live wherever there is a city. */
+/** `home` is valid only for routed clients, and must be a site or a built-in city. */
 export function homeProblem(
   { site, home }: { readonly site: SiteId | "route"; readonly home?: SiteId | undefined },
   sites: readonly SiteId[],

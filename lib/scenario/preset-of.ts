@@ -3,7 +3,7 @@ import type { Cluster, ClusterPatch } from "../protocol/cluster";
 import { resolveCluster } from "./cluster";
 import { presets } from "./presets/all";
 
-/** Axes in which a preset was another one when labs were made that are still stored. */
+/** Earlier values of preset axes, which stored labs may still contain. */
 const formerly: readonly (readonly [preset: string, Partial<Cluster>])[] = [
   ["single", { failover: "lease", fencing: ["lease-request", "epoch"] }],
   ["mysql-group-replication", { raft: { preVote: true, checkQuorum: true, reads: "lease" } }],
@@ -17,8 +17,8 @@ const now = presets.map(({ name }): Known => ({ name, former: {}, axes: null }))
 const before = formerly.map(([name, former]): Known => ({ name, former, axes: null }));
 
 /**
- * The one of these that has exactly these axes. Each is resolved when something is first held against it: to resolve
- * all of them was a sixth of what a Worker did before it ran anything, and most clusters are one of the first.
+ * Finds the preset with exactly these axes. Presets are resolved lazily: resolving all of them costs a sixth of a
+ * Worker's start-up, and most clusters match an early one.
  */
 function nameAmong(all: readonly Known[], axes: string): string | null {
   for (const one of all) {
@@ -33,17 +33,17 @@ function axesOf({ name, former }: Known): string {
   return cluster.ok ? canonicalJson({ ...cluster.value, ...former }) : "";
 }
 
-/** The name of the preset whose every axis a cluster has, or had when its lab was made; null for settings of its own. */
+/** The preset whose current or legacy definition matches the cluster exactly; null for custom settings. */
 export function presetOf(cluster: Cluster): string | null {
   const axes = canonicalJson(cluster);
   return nameAmong(now, axes) ?? nameAmong(before, axes);
 }
 
-/** The shortest way to say a change: the preset that a cluster is, else the axes in which it differs. */
+/** The shortest patch from `before` to `target`: a preset name if one matches, otherwise the changed axes. */
 export function patchTo(wanted: Cluster, before: Cluster): ClusterPatch {
   const preset = nameAmong(now, canonicalJson(wanted));
   if (preset !== null) return { preset };
-  // Another mode begins from defaults of its own.
+  // A mode change resets axes to that mode's defaults, so send all of them.
   if (wanted.mode !== before.mode) return wanted;
   const had = new Map(Object.entries(before).map(([axis, value]) => [axis, canonicalJson(value)]));
   const changed = Object.entries(wanted).filter(([axis, value]) => had.get(axis) !== canonicalJson(value));

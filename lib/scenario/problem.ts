@@ -1,7 +1,7 @@
 import type * as z from "zod/mini";
 import "../protocol/english";
 
-/** Why a scenario was refused: where, as a JSON path, and what was expected there. */
+/** A validation error: a JSON path, and a message saying what was expected there. */
 export type Problem = { readonly path: string; readonly expected: string };
 
 /** A JSON path such as `$.timeline[3].site`. */
@@ -14,12 +14,12 @@ export function jsonPath(steps: readonly PropertyKey[]): string {
   return `$${parts.join("")}`;
 }
 
-/** The first problem of a value that a schema refused, in words that say what to write instead. */
+/** Converts the first Zod issue to a user-facing problem. */
 export function problemOf(error: z.core.$ZodError): Problem {
   return explain(error.issues[0], []);
 }
 
-/** The same problem of `value`, told with what stands there: "found atlantis, expected a city …". */
+/** Adds the offending value to the message: "found atlantis, expected a city …". */
 export function withGiven({ path, expected }: Problem, value: unknown): Problem {
   const given = wordsOf(valueAt(value, path));
   return given === null || expected.includes(", found ")
@@ -27,7 +27,7 @@ export function withGiven({ path, expected }: Problem, value: unknown): Problem 
     : { path, expected: `found ${given}, ${expected}` };
 }
 
-/** The names and numbers of a JSON path, in order. */
+/** Splits a JSON path into property names and array indices. */
 export function stepsOf(path: string): readonly (string | number)[] {
   const steps = path.matchAll(/\.([A-Za-z_]\w*)|\[(\d+|"(?:[^"\\]|\\.)*")\]/g);
   return [...steps].map(
@@ -35,7 +35,7 @@ export function stepsOf(path: string): readonly (string | number)[] {
   );
 }
 
-/** What a JSON path leads to; undefined where it leads nowhere. */
+/** The value at a JSON path, or undefined. */
 function valueAt(value: unknown, path: string): unknown {
   let at = value;
   for (const step of stepsOf(path)) {
@@ -47,7 +47,7 @@ function valueAt(value: unknown, path: string): unknown {
 
 const wordChars = 40;
 
-/** A name, a number or a switch, short and on one line; a list or a record says nothing that its path does not. */
+/** Formats a scalar for a one-line message. Null for arrays and objects, which the path already identifies. */
 function wordsOf(given: unknown): string | null {
   if (typeof given === "number" || typeof given === "boolean") return String(given);
   if (typeof given !== "string") return null;
@@ -72,7 +72,7 @@ function explain(issue: Issue | undefined, at: readonly PropertyKey[]): Problem 
   return { path: jsonPath(path), expected: closest.map((each) => sentence(each.message)).join(", or ") };
 }
 
-/** Of several shapes that a value might have had, those it misses by least: one issue of each. */
+/** The first issue of each union branch that came closest to matching. */
 function likeliest(branches: readonly (readonly Issue[])[]): readonly Issue[] {
   const distance = (issues: readonly Issue[]) => issues.length * 100 - Math.max(0, ...issues.map(depthOf));
   const least = Math.min(...branches.map(distance));

@@ -12,7 +12,7 @@ const timeMs = z.number().check(z.gte(0), z.lte(hour));
 const ms = z.number().check(z.gte(0), z.lte(60_000));
 const key = z.string().check(z.minLength(1), z.maxLength(limits.keyChars));
 
-/** A data centre: a city of the built-in list, or one described in place. */
+/** A site: the id of a built-in city, or an inline definition. */
 const siteSchema = z.union([
   siteIdSchema,
   z.strictObject({
@@ -24,7 +24,7 @@ const siteSchema = z.union([
 ]);
 
 const weight = z.number().check(z.gte(0), z.lte(1000));
-/** Shares of each kind of operation; they need not add up to 100. */
+/** Relative weights of the operation types; they need not sum to 100. */
 const mixSchema = z
   .strictObject({
     put: z.optional(weight),
@@ -48,7 +48,7 @@ const mixSchema = z
 const trafficSchema = z.strictObject({
   session: sessionIdSchema,
   site: z.union([z.literal("route"), siteIdSchema]),
-  /** The city in which a client of the world lives. */
+  /** Home city of a routed client. */
   home: z.optional(siteIdSchema),
   everyMs: z.number().check(z.gte(1), z.lte(hour)),
   fromMs: z._default(timeMs, 0),
@@ -57,7 +57,7 @@ const trafficSchema = z.strictObject({
   keys: z.array(key).check(z.minLength(1), z.maxLength(1000)),
 });
 
-/** The verbs of `protocol/verb.ts`, each with the time at which it happens. */
+/** A verb and the time at which it runs. */
 type TimedVerb = Verb & { readonly atMs: number };
 const [first, ...others] = verbSchema.def.options.map((option) => z.extend(option, { atMs: timeMs }));
 // The mapped options keep their shapes, which the compiler cannot follow through `map`.
@@ -95,7 +95,7 @@ export const scenarioSchema = z.strictObject({
   seed: z._default(z.int().check(z.gte(0), z.lte(2 ** 32 - 1)), 1),
   durationMs: z.number().check(z.gte(1), z.lte(hour)),
   settleMs: z._default(z.number().check(z.gte(0), z.lte(hour)), 10_000),
-  /** Given, only these sites are healed at `durationMs`; the others are cut off for ever. */
+  /** If set, only these sites are healed at `durationMs`; the others stay isolated. */
   healOnly: z.optional(z.array(siteIdSchema).check(z.minLength(1), z.maxLength(limits.sitesPerPod))),
   sites: z.array(siteSchema).check(z.minLength(1), z.maxLength(limits.sitesPerPod)),
   cluster: z._default(clusterPatchSchema, {}),
@@ -108,14 +108,14 @@ export const scenarioSchema = z.strictObject({
     { delayMs: 50, jitterMs: 0, lossPct: 0 },
   ),
   timeoutMs: z._default(z.number().check(z.gte(1), z.lte(600_000)), 5_000),
-  /** A client that got no answer asks again, twice at most, under the same operation id. */
+  /** Clients retry an unanswered request up to twice, with the same operation id. */
   retry: z._default(z.boolean(), false),
   traffic: z._default(z.array(trafficSchema).check(z.maxLength(1000)), []),
   timeline: z._default(z.array(timedVerbSchema).check(z.maxLength(10_000)), []),
   expect: z._default(z.array(expectSchema).check(z.maxLength(1000)), []),
 });
-/** A scenario as it was read: well formed, its defaults filled in, its names not yet looked up. */
+/** A parsed scenario with defaults applied. City and preset names are not yet resolved. */
 export type ScenarioFile = z.infer<typeof scenarioSchema>;
-/** A scenario as a person writes it. */
+/** A scenario as written in a file, before defaults are applied. */
 export type ScenarioInput = z.input<typeof scenarioSchema>;
 export type Traffic = ScenarioFile["traffic"][number];

@@ -5,10 +5,10 @@ import { presetOf } from "./preset-of";
 import { presets } from "./presets/all";
 import { type Setting, settings } from "./presets/settings";
 
-/** Every cluster that a preset makes with some of its settings, and that preset; made when it is first asked for. */
+/** Preset names by canonical cluster JSON, for every combination of a preset's vendor settings. Built lazily. */
 let made: ReadonlyMap<string, string> | null = null;
 
-/** The real system that a cluster is: a preset, with whatever values of its own settings; null for anything else. */
+/** The preset that a cluster matches under any values of that preset's vendor settings, or null. */
 export function systemOf(cluster: Cluster): string | null {
   const exact = presetOf(cluster);
   if (exact !== null) return exact;
@@ -31,7 +31,7 @@ function withSettings(preset: string): readonly (readonly [axes: string, preset:
   });
 }
 
-/** Two settings may lie in one axis, such as `sync`. */
+/** Merges nested axes too, because two settings can share one, such as `sync`. */
 function joined(patch: ClusterPatch, more: ClusterPatch): ClusterPatch {
   const { sync, raft } = patch;
   return {

@@ -1,22 +1,21 @@
 import { type FaultState, healthyLink, type LinkCondition, linkCondition } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
 
-/** A city in which customers live, as one pod sees it. */
+/** A client's home city, relative to one pod. */
 export type Home = {
   readonly id: SiteId;
-  /** Whether the pod has a site there: its links are then the ways out of the city. */
+  /** Whether the pod has a site in this city. If so, its clients use that site's links. */
   readonly isSite: boolean;
-  /** One way to a site, in ms, where no link says it. */
+  /** One-way latency to a site, used when the city has no site of its own. */
   readonly distanceMs: (site: SiteId) => number;
 };
 
-/** Across the city. */
 const ownCity: LinkCondition = { ...healthyLink, delayMs: 1 };
 
 /**
- * What a customer's request meets on its way to a site, and the answer on its way `back`. In the own city
- * that is next to nothing; to another one it is the link between the two. Whatever is wrong with `edge`, the
- * customers' own network, comes on top. A city that is cut off from the world is there for its own people.
+ * Network conditions between a client and a site, for the request (`there`) or the response (`back`). The path is
+ * local within a city and follows the inter-site link otherwise. Faults on `edge`, the clients' network, apply in
+ * addition. An isolated site remains reachable from its own city.
  */
 export function wayOf(
   faults: FaultState,
@@ -27,7 +26,7 @@ export function wayOf(
   const condition = (near: SiteId | "edge") =>
     heading === "there" ? linkCondition(faults, near, site) : linkCondition(faults, site, near);
   const edge = condition("edge");
-  // `isolate` does not cut a site from its own clients; for other cities the links between the sites tell of it.
+  // `isolate` does not cut a site off from its local clients; for other cities the inter-site link is already cut.
   const isSpared = home.isSite && faults.isolated.includes(site);
   const way =
     home.id === site

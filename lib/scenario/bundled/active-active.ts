@@ -1,7 +1,7 @@
 import type { ScenarioInput } from "../schema";
 import type { BundledScenario } from "./bundled-scenario";
 
-/** Two votes on one side of a partition, three on the other; `merge` decides what is left of them. */
+/** Two votes on one side of a partition and three on the other; `merge` decides how many survive. */
 function partitionedVotes(merge: "lww" | "lww-hlc" | "crdt"): Omit<ScenarioInput, "name" | "expect"> {
   const vote = (atMs: number, site: string) =>
     ({
@@ -49,7 +49,7 @@ function fastClock(merge: "lww" | "lww-hlc"): Omit<ScenarioInput, "name" | "expe
   };
 }
 
-/** Every site a primary: what concurrent writes come to under each merge rule. */
+/** Active-active scenarios: the outcome of concurrent writes under each merge rule. */
 export const activeActive: readonly BundledScenario[] = [
   {
     id: "votes-lww",

@@ -2,7 +2,7 @@ import type { BundledScenario } from "./bundled-scenario";
 
 const sites = ["mumbai", "pune", "frankfurt"];
 
-/** One primary and its replicas: what a failover costs, and what prevents the cost. */
+/** Primary-replica scenarios: data loss and downtime in a failover, and the settings that prevent them. */
 export const activePassive: readonly BundledScenario[] = [
   {
     id: "healthy-async",
@@ -39,7 +39,7 @@ export const activePassive: readonly BundledScenario[] = [
           site: "mumbai",
           op: { f: "put", key: "seat 12", value: "Bob" },
         },
-        // What has left for the others would still arrive: the network goes first.
+        // Partition first: a write already in flight would still reach the replicas after the crash.
         { atMs: 2950, do: "partition", groups: [["mumbai"]] },
         {
           atMs: 2960,

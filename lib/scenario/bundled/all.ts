@@ -12,10 +12,10 @@ import { mergeRuleExamples } from "./merge-rules";
 import { type Shrunk, smallest } from "./smallest";
 import shrunk from "./smallest.json" with { type: "json" };
 
-/** Found and shrunk by machine, one for each property that a kind of cluster does not promise. */
+/** Counterexamples found and shrunk by the simulator, one per property that a cluster type does not guarantee. */
 export const smallestScenarios: readonly BundledScenario[] = (shrunk as readonly Shrunk[]).map(smallest);
 
-/** What happens in a cluster, and what would have prevented it. */
+/** Scripted scenarios that demonstrate a failure or the configuration that prevents it. */
 export const stories: readonly BundledScenario[] = [
   ...activePassive,
   ...activeActive,
@@ -32,7 +32,7 @@ export const stories: readonly BundledScenario[] = [
 /** Every scenario that ships with the lab. */
 export const bundledScenarios: readonly BundledScenario[] = [...stories, ...smallestScenarios];
 
-/** Finds a bundled scenario by its id, or by the name people see. */
+/** Finds a bundled scenario by id or name. */
 export function scenarioNamed(name: string): BundledScenario | undefined {
   return bundledScenarios.find(({ id, scenario }) => id === name || scenario.name === name);
 }

@@ -37,7 +37,7 @@ const storeLost: Schedule = {
   ],
 };
 
-/** What happens between a client and its cluster: A21, A22 and A23 of the catalogue. */
+/** Retry, routing and lease-store anomalies: A21, A22 and A23 in the anomaly catalogue. */
 export const clientAnomalies: readonly BundledScenario[] = [
   {
     id: "a21-duplicate",

@@ -2,7 +2,7 @@ import type { ScenarioInput } from "../schema";
 import type { BundledScenario } from "./bundled-scenario";
 import { get, op, put } from "./steps";
 
-/** Frankfurt sleeps through a deletion and comes back at `healMs`. */
+/** Frankfurt is partitioned during a delete and reconnects at `healMs`. */
 const deletion = (healMs: number): Omit<ScenarioInput, "name" | "cluster"> => ({
   durationMs: 50_000,
   sites: ["mumbai", "pune", "frankfurt"],
@@ -16,7 +16,7 @@ const deletion = (healMs: number): Omit<ScenarioInput, "name" | "cluster"> => ({
 });
 const graced = { hintMs: 5000, antiEntropyMs: 1000, tombstoneMs: 30_000 } as const;
 
-/** What comes of forgetting deletions, with quorums and where every site writes: A9 of the catalogue. */
+/** Deleted data reappears after its tombstone expires, in quorum and active-active modes: anomaly A9. */
 export const deletionAnomalies: readonly BundledScenario[] = [
   {
     id: "a9-resurrected",

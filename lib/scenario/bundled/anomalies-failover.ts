@@ -94,7 +94,7 @@ const degraded = {
   ],
 } satisfies Omit<ScenarioInput, "name" | "cluster">;
 
-/** What a failover can cost, and what prevents it: A1, A2, A11, A13, A14, A15, A18 and A19 of the catalogue. */
+/** Failover anomalies and their prevention: A1, A2, A11, A13, A14, A15, A18 and A19 in the anomaly catalogue. */
 export const failoverAnomalies: readonly BundledScenario[] = [
   {
     id: "a1-acknowledged-write-lost",

@@ -14,7 +14,7 @@ const increment = (atMs: number, session: string, site: string, key: string, by 
 const reserve = (atMs: number, session: string, site: string, key: string) =>
   op(atMs, session, site, { f: "reserve", key, amount: 1 });
 
-/** Both sides of a cut count one more. */
+/** Both sides of a partition increment the same key. */
 const lostUpdate: Schedule = {
   durationMs: 12_000,
   sites,
@@ -33,7 +33,7 @@ const skew: Schedule = {
   ],
 };
 
-/** Two shoppers fill one cart without having read it; then one of them reads it and settles it. */
+/** Two clients write one cart without reading it; one then reads the siblings and resolves them. */
 const cart: Schedule = {
   durationMs: 12_000,
   sites,
@@ -47,7 +47,7 @@ const cart: Schedule = {
   ],
 };
 
-/** One site: v1, read; v2 by somebody who has read nothing; v3 by the reader of v1. */
+/** At one site: v1 is written and read, v2 is a blind write, and the reader of v1 writes v3. */
 const falseSibling: Schedule = {
   durationMs: 6000,
   sites,
@@ -59,7 +59,7 @@ const falseSibling: Schedule = {
   ],
 };
 
-/** One piece in stock, and a buyer on each side of a cut. */
+/** One item in stock, and a buyer on each side of a partition. */
 const oversell: Schedule = {
   durationMs: 14_000,
   sites,
@@ -72,7 +72,7 @@ const oversell: Schedule = {
   ],
 };
 
-/** A site with a clock two seconds fast deletes; another writes anew a moment later. */
+/** A site whose clock is two seconds fast deletes a key; another site writes it 500 ms later. */
 const futureTombstone: Schedule = {
   durationMs: 8000,
   sites,
@@ -84,7 +84,7 @@ const futureTombstone: Schedule = {
   ],
 };
 
-/** What many writers do to each other's writes, and the rules that prevent it: A6 to A10 and A24 of the catalogue. */
+/** Write-conflict anomalies and the merge rules that prevent them: A6 to A8, A10 and A24 in the anomaly catalogue. */
 export const mergingAnomalies: readonly BundledScenario[] = [
   {
     id: "a6-lww-lost-update",

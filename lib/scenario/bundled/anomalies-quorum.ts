@@ -12,7 +12,7 @@ const staleQuorum: Schedule = {
   timeline: [put(1000, "alice", "mumbai", "x", "new"), get(1010, "bob", "frankfurt", "x")],
 };
 
-/** Mumbai alone has the write. Bob reads it there; then he asks Frankfurt, which hears Pune first. */
+/** Only Mumbai has the write. Bob reads it there, then reads at Frankfurt, which forms its quorum with Pune. */
 const partialWrite: Schedule = {
   durationMs: 10_000,
   settleMs: 30_000,
@@ -28,7 +28,7 @@ const partialWrite: Schedule = {
 };
 const unrepaired = { hintMs: 0, antiEntropyMs: 20_000 } as const;
 
-/** What quorums let through, and what prevents it: A16 of the catalogue. */
+/** Quorum read anomalies and their prevention: A16 in the anomaly catalogue. */
 export const quorumAnomalies: readonly BundledScenario[] = [
   {
     id: "a16-stale-quorum",

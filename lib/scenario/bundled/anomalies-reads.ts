@@ -66,7 +66,7 @@ const phantom: Schedule = {
   ],
 };
 
-/** What a read at a replica can show, and what prevents it: A3, A4, A5, A12, A17 and A20 of the catalogue. */
+/** Replica read anomalies and their prevention: A3, A4, A5, A12, A17 and A20 in the anomaly catalogue. */
 export const readAnomalies: readonly BundledScenario[] = [
   {
     id: "a3-stale-read",

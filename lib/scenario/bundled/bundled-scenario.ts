@@ -1,4 +1,4 @@
 import type { ScenarioInput } from "../schema";
 
-/** A scenario that ships with the lab; `id` is its name on a command line. Its `expect` block holds. */
+/** A scenario that ships with the lab. `id` selects it on the command line; its `expect` block must pass. */
 export type BundledScenario = { readonly id: string; readonly scenario: ScenarioInput };

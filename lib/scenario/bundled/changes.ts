@@ -1,6 +1,6 @@
 import type { BundledScenario } from "./bundled-scenario";
 
-/** Changing a running cluster must lose nothing. */
+/** Planned changes to a running cluster, none of which may lose a write. */
 export const changes: readonly BundledScenario[] = [
   {
     id: "drain-to-active-active",

@@ -13,7 +13,7 @@ const putJson = (atMs: number, session: string, site: string, key: string, value
 const patch = (atMs: number, session: string, site: string, field: string, value: string) =>
   op(atMs, session, site, { f: "patch", key: "user", field, value });
 
-/** Both sides of a cut have read one cart, and each puts something in. */
+/** Two clients read one cart, then each adds an item on its own side of a partition. */
 const carts: Schedule = {
   durationMs: 12_000,
   sites,
@@ -28,7 +28,7 @@ const carts: Schedule = {
   ],
 };
 
-/** Mumbai edits twice, and Virginia once and later. */
+/** During a partition Mumbai edits twice, then Virginia edits once. */
 const branches: readonly Step[] = [
   put(500, "a", "mumbai", "doc", "draft"),
   get(1500, "b", "virginia", "doc"),
@@ -47,7 +47,7 @@ const roaming: Schedule = {
   timeline: [put(2000, "a", "mumbai", "x", "mine"), get(2050, "a", "virginia", "x")],
 };
 
-/** How the rules of applications and of CouchDB make one value of several, and what is left to people. */
+/** Conflict handling by application rules, by manual resolution and in specific products. */
 export const mergeRuleExamples: readonly BundledScenario[] = [
   {
     id: "cart-by-rules",

@@ -9,7 +9,9 @@ const violated = (check: Extract<Expect, { check: string }>["check"]): Expect =>
   verdict: "violated",
 });
 
-/** Everything that a simulation must find broken somewhere: how people call it, and what states it. */
+/**
+ * Properties that the simulator must be able to violate, each with a description and the expectation that shows it.
+ */
 export const demonstrations = {
   available: { says: "not every write is served", expect: { metric: "availabilityWrites", atMost: 0.999 } },
   "no-acked-loss": {
@@ -54,14 +56,17 @@ export const demonstrations = {
 } as const satisfies Readonly<Record<string, Shown>>;
 export type Demonstration = keyof typeof demonstrations;
 
-/** The network of a scenario that needs no particular one. */
+/** Default network for scenarios that do not depend on delay or loss. */
 export const fastNetwork = { delayMs: 1, jitterMs: 0, lossPct: 0 } as const;
 
-/** What shrinking has left of one seed; that seed is kept with it. `expect`: where it shows in another figure. */
+/** A shrunk scenario and the seed that produced it. `expect` overrides the property's default expectation. */
 export type Smallest = Pick<ScenarioInput, "cluster" | "sites" | "durationMs"> &
   Partial<Pick<ScenarioInput, "network" | "traffic" | "timeline" | "expect">> & { readonly seed: number };
 
-/** One entry of `smallest.json`, as `npm run sim:smallest` prints it: the smallest scenario that `shows` something of a kind of cluster. */
+/**
+ * An entry of `smallest.json`, as printed by `npm run sim:smallest`: `found` is the minimal scenario in which cluster
+ * type `of` violates the property `shows`.
+ */
 export type Shrunk = {
   readonly id: string;
   readonly of: string;
@@ -69,7 +74,7 @@ export type Shrunk = {
   readonly found: Smallest;
 };
 
-/** The scenario as it is bundled, in words and with what it states. */
+/** Builds the bundled scenario for an entry, adding its name, defaults and expectation. */
 export function smallest({ id, of, shows, found }: Shrunk): BundledScenario {
   const { says, expect } = demonstrations[shows];
   const name = `The smallest seed: ${of}, ${says}`;

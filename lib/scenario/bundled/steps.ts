@@ -2,10 +2,10 @@ import type { Operation } from "../../protocol/operation";
 import type { ScenarioInput } from "../schema";
 
 export type Step = NonNullable<ScenarioInput["timeline"]>[number];
-/** Writes in a row, one every `everyMs`. */
+/** A stream of operations, one every `everyMs`. */
 type Stream = NonNullable<ScenarioInput["traffic"]>[number];
 
-/** One operation of a client at a site, or of the world (`route`). */
+/** One client operation. With `site` set to "route" it is routed through the edge. */
 export function op(atMs: number, session: string, site: string, operation: Operation): Step {
   return { atMs, do: "op", session, site, op: operation } as Step;
 }
@@ -18,7 +18,7 @@ export function get(atMs: number, session: string, site: string, key: string): S
   return op(atMs, session, site, { f: "get", key });
 }
 
-/** An open loop of writes of one key. */
+/** An open-loop stream of writes to one key. */
 export function writes(
   session: string,
   site: string,
@@ -30,7 +30,7 @@ export function writes(
   return { session, site, everyMs, fromMs, toMs, mix: { put: 1 }, keys: [key] } as Stream;
 }
 
-/** An open loop of reads of one key. */
+/** An open-loop stream of reads of one key. */
 export function reads(
   session: string,
   site: string,

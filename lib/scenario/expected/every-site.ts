@@ -1,16 +1,16 @@
 import type { Expectation, Kind, Likely, Range } from "./expected";
 
 const none: Range = [0, 0];
-/** Between two votes there is a pause. */
+/** Allows for the normal gap between two votes. */
 const hardly: Range = [0, 3];
 const all: Range = [5, 5];
-/** Until its clients have noticed, and turned to the next site. */
+/** Time for clients to detect a failure and switch to the next site. */
 const noticedS: Range = [0, 5.5];
 const throughout: Range = [10.5, 18];
 
 type Reasons = Readonly<Record<keyof Kind["expects"], string>>;
 
-/** Every site answers by itself, so that an accident stops nobody for long. */
+/** Expectations for systems whose sites serve independently, so that no fault causes a long outage. */
 function eachAlone(lost: Likely, why: Reasons): Kind["expects"] {
   const expect = (accident: keyof Reasons, worstS: Range): Expectation => ({
     ...{ served: all, downS: accident === "calm" ? none : hardly, worstS, lost, stale: "yes" },
@@ -29,7 +29,7 @@ function eachAlone(lost: Likely, why: Reasons): Kind["expects"] {
 const turned = "The site's clients fail over to the next site. Other clients are unaffected.";
 const goesOn = "Every site keeps serving from its local data, even when isolated.";
 
-/** Systems in which every site takes writes. */
+/** Systems in which every site accepts writes. */
 export const writers: readonly Kind[] = [
   {
     presets: [

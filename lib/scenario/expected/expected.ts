@@ -1,35 +1,35 @@
 import type { SiteId } from "../../protocol/ids";
 import type { ScenarioFile, ScenarioInput } from "../schema";
 
-/** What befalls the first of five cities for fourteen of thirty seconds, which leads where somebody does. */
+/** Faults applied to the first of five cities (the primary, if there is one) for 14 s of a 30 s run. */
 export const accidents = ["calm", "crash", "cut off", "freeze", "split", "lost link"] as const;
 export type Accident = (typeof accidents)[number];
 
-/** From the least to the most. */
+/** Inclusive bounds. */
 export type Range = readonly [least: number, most: number];
 export type Likely = "no" | "perhaps" | "yes";
 
-/** What somebody who knows a system expects of one accident; times in s, which are a tenth of what its makers write. */
+/** A system's expected behaviour under one fault. Times are in seconds, at a tenth of the vendor's values. */
 export type Expectation = {
-  /** How many of the five cities are served once the system has done what it can, before anything is repaired. */
+  /** How many of the five cities are served after automatic recovery, before the fault is repaired. */
   readonly served: Range;
-  /** The longest time in which nobody could write. */
+  /** Longest period in which no client could write. */
   readonly downS: Range;
-  /** The same for the people of the city that was worst off. */
+  /** Longest write outage for the clients of the worst-affected city. */
   readonly worstS: Range;
-  /** Whether saved votes are gone in the end. */
+  /** Whether acknowledged votes are lost. */
   readonly lost: Likely;
-  /** Whether somebody reads what is no longer the latest. */
+  /** Whether any read is stale. */
   readonly stale: Likely;
   readonly why: string;
 };
 
-/** Systems of which an expert expects the same. */
+/** Presets with the same expected behaviour. */
 export type Kind = {
   readonly presets: readonly string[];
-  /** Whether a vote overwrites another one that it knows nothing of, on a calm day, too. */
+  /** Whether concurrent votes overwrite each other even without a fault. */
   readonly conflicts: boolean;
-  /** Votes decide who leads: now and then nobody gets enough of them, several times running, and all takes longer. */
+  /** Failover needs an election, so repeated split votes occasionally make it take longer. */
   readonly isElected?: true;
   readonly expects: Readonly<Record<Accident, Expectation>>;
 };
@@ -44,7 +44,7 @@ export const cities = [
 export const fromMs = 8_000;
 export const untilMs = 22_000;
 export const durationMs = 30_000;
-/** When it is looked who is served, for so long up to the repair. */
+/** Length of the window before the repair in which `served` is measured. */
 export const lookedAtMs = 2_000;
 
 const [first = "", second = "", ...others] = cities as readonly string[];
@@ -53,7 +53,7 @@ const begins: Readonly<Record<Accident, readonly object[]>> = {
   crash: [{ do: "crash", site: first }],
   "cut off": [{ do: "isolate", site: first }],
   freeze: [{ do: "pause", site: first }],
-  // Whoever decides from outside is with the more.
+  // The coordinator is on the majority side.
   split: [
     {
       do: "partition",
@@ -74,7 +74,10 @@ const ends: Readonly<Record<Accident, readonly object[]>> = {
   "lost link": [{ do: "heal" }],
 };
 
-/** Five cities at their real distances, whose people vote on one thing about once a second, and look at the count. */
+/**
+ * Builds a fault's scenario: five cities with geographic latency, whose clients increment or read one counter about
+ * once a second.
+ */
 export function accidentOf(
   accident: Accident,
   seed: number,
@@ -88,7 +91,7 @@ export function accidentOf(
     network: { delayMs: "geographic", jitterMs: 5 },
     traffic: cities.map((home, i) => ({
       ...{ session: `${home}.1`, site: "route", home },
-      // Two seeds never ask at the same moments.
+      // Vary request timing with the seed.
       ...{ everyMs: 700 + 31 * i, fromMs: (137 * seed + 90 * i) % 700 },
       ...{ mix: { increment: 4, get: 1 }, keys: ["votes"] },
     })),

@@ -2,28 +2,28 @@ import type { Expectation, Kind, Range } from "./expected";
 
 const none: Range = [0, 0];
 export const all: Range = [5, 5];
-/** As long as the accident, as far as votes a second apart can tell. */
+/** The whole fault, to the precision of votes sent about a second apart. */
 export const throughout: Range = [10.5, 18];
-/** Its own city goes on: nobody is told apart from everybody for a moment at most. */
+/** At most a brief total outage, because the leader's own city keeps writing. */
 export const hardly: Range = [0, 4];
 
-/** Everybody's votes go to one place, and everybody looks there. */
+/** No fault: one site serves every read and write. */
 export const calm: Expectation = {
   ...{ served: all, downS: none, worstS: none, lost: "no", stale: "no" },
   why: "One site handles every write and every read.",
 };
-/** The leader stays, and whoever cannot reach it has no other. */
+/** A failed link to the leader: there is no failover, so the clients behind it are not served. */
 export const linkToLeader: Expectation = {
   ...{ served: [4, 4], downS: hardly, worstS: throughout, lost: "no", stale: "perhaps" },
   why: "There is no failover. Clients at the far end of the failed link need a direct connection to the first site, and no longer have one.",
 };
 
-/** One to two time-outs, or one round more. */
+/** One to two election timeouts, plus a possible second round. */
 const electionS: Range = [2.5, 10];
-/** The same with five seconds of patience. */
+/** Election time with a five-second timeout. */
 const slowElectionS: Range = [4, 14];
 
-/** A majority agrees on every vote. */
+/** Expectations shared by consensus systems. */
 function majority(downS: Range, elected: string): Kind["expects"] {
   return {
     calm,
@@ -44,7 +44,7 @@ function majority(downS: Range, elected: string): Kind["expects"] {
   };
 }
 
-/** Systems in which a majority agrees on every vote. */
+/** Systems in which a majority commits every write. */
 export const majorities: readonly Kind[] = [
   {
     presets: ["etcd-raft", "cockroachdb"],

@@ -2,7 +2,7 @@ import type { Kind, Range } from "./expected";
 import { all, calm, hardly, linkToLeader, majorities, throughout } from "./majority";
 
 const leaseS: Range = [1.5, 5];
-/** A leader that waits for one standby. */
+/** Expectations for a primary with one synchronous standby. */
 function pair(downS: Range, takenOver: string): Kind["expects"] {
   const longS: Range = [throughout[0], throughout[1] + downS[1] / 2];
   return {
@@ -27,7 +27,7 @@ function pair(downS: Range, takenOver: string): Kind["expects"] {
   };
 }
 
-/** Systems in which one site takes the writes. */
+/** Systems in which one site accepts all writes. */
 export const leaders: readonly Kind[] = [
   {
     presets: ["postgres-async"],

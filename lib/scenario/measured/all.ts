@@ -4,7 +4,7 @@ import results from "./results.json" with { type: "json" };
 
 const measured = resultsSchema.parse(results);
 
-/** The plans with what came of them; a run that nobody has measured yet is left out. */
+/** Planned conformance runs joined with their recorded results. Runs without a result are omitted. */
 export const measuredSystems: readonly MeasuredSystem[] = plannedSystems.flatMap((system) => {
   const found = measured[system.preset];
   if (found === undefined) return [];
@@ -17,7 +17,7 @@ export const measuredSystems: readonly MeasuredSystem[] = plannedSystems.flatMap
   return [{ ...system, versions: found.versions, date: found.date, runs }];
 });
 
-/** What was measured on the real system behind a preset; undefined where nobody has measured it. */
+/** Measurements of the real system that a preset models, if there are any. */
 export function measuredOf(preset: string | null): MeasuredSystem | undefined {
   return measuredSystems.find((system) => system.preset === preset);
 }

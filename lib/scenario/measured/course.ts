@@ -4,14 +4,14 @@ import type { ReportOp } from "../../protocol/report";
 import type { Course, PlannedRun } from "./measured";
 import { faultMs, firstSite, insider, leastTimeouts, outsider, reader } from "./schedule";
 
-/** Shorter than this, in detection timeouts, the world has noticed nothing. */
+/** Outages shorter than this, in failure timeouts, count as unnoticed by external clients. */
 export const unnoticed = 0.2;
-/** Fewer reads than this say nothing. */
+/** Minimum sample size for the read verdict. */
 const leastReads = 10;
-/** How far two waits may be apart, in detection timeouts. */
+/** Tolerance when comparing two outages, in failure timeouts. */
 const nearTimeouts = 0.6;
 
-/** What has to be known of a run, whoever ran it: a report of the simulator has it. */
+/** Raw data from a real or simulated run. A simulator report satisfies this type. */
 export type Observed = {
   readonly ops: readonly Pick<
     ReportOp,
@@ -21,7 +21,7 @@ export type Observed = {
   readonly metrics: { readonly lostWrites: number };
 };
 
-/** What the schedule came to, in the words of the measurement; `timeoutMs` is the detection timeout. */
+/** Summarises a run so that real and simulated systems can be compared. `timeoutMs` is the failure timeout. */
 export function courseOf(
   { ops, final, metrics }: Observed,
   { timeouts, isAfterOpen }: PlannedRun,
@@ -53,7 +53,7 @@ function answersOf(ops: Observed["ops"], session: string): readonly Answer[] {
     .sort((a, b) => a.retMs - b.retMs);
 }
 
-/** Only what was acknowledged before the reader asked can be missed by it. */
+/** Whether most pre-fault reads at the second site saw a write that was acknowledged before the read began. */
 function readAtSecond(ops: Observed["ops"]): Course["read"] {
   const savedMs = new Map(
     answersOf(ops, insider).map(({ key, status, retMs }) => [key, status === "ok" ? retMs : null]),
@@ -80,7 +80,7 @@ function standingOf(final: Observed["final"]): Course["after"] {
   return isShared ? "replica" : "apart";
 }
 
-/** In which respects two courses are not alike. Times and losses are compared in bands: each run has its own. */
+/** The fields in which two outcomes differ. Outages and losses vary between runs, so they are compared in bands. */
 export function unlike(one: Course, other: Course): readonly (keyof Course)[] {
   const isAlike: Readonly<Record<keyof Course, boolean>> = {
     writer: one.writer === other.writer,
@@ -97,7 +97,7 @@ function isNear(one: number | null, other: number | null): boolean {
   return one === null || other === null ? one === other : Math.abs(one - other) <= nearTimeouts;
 }
 
-/** What was on its way, some moments' writes, or those of a whole reign. */
+/** Classifies a loss: in-flight writes only, a short window of writes, or a primary's whole tenure. */
 function lostBand(lost: number): "on the way" | "moments" | "a reign" {
   if (lost <= 2) return "on the way";
   return lost <= 20 ? "moments" : "a reign";

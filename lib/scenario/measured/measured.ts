@@ -1,59 +1,61 @@
 import * as z from "zod/mini";
 import type { ClusterPatch } from "../../protocol/cluster";
 
-/** What befell the first primary, or with `alone` everybody else. */
+/** A fault applied to the initial primary, except `alone`, which crashes every other site. */
 export type MeasuredFault = "crash" | "wipe" | "isolate" | "freeze" | "alone" | "cut, then crash";
 
 const courseSchema = z.strictObject({
-  /** Whose site saved the writes of the world's clients at the end of the fault. */
+  /** Which site acknowledged the external client's writes at the end of the fault. */
   writer: z.enum(["first", "successor", "nobody"]),
-  /** How long the world could save nothing, in detection timeouts; null: as long as the fault. */
+  /** The external client's write outage, in failure timeouts; null if it lasted for the whole fault. */
   wait: z.nullable(z.number()),
   /** Acknowledged writes that were not in the surviving history. */
   lost: z.int(),
-  /** What a client inside the first primary's site was told last before the fault ended. */
+  /** The last response to the client at the initial primary's site before the fault ended. */
   told: z.enum(["saved", "refused", "no answer"]),
-  /** What the first primary was in the end: `apart` holds data that nobody else has; null where it varies, or none leads. */
+  /**
+   * The initial primary's final role; `apart` means diverged. Null if it varies between runs or there is no primary.
+   */
   after: z.nullable(z.enum(["primary", "replica", "apart"])),
-  /** Whether a reader at the second site finds what was just acknowledged; null where none came so soon. */
+  /** Whether a read at the second site sees a just-acknowledged write; null if too few reads qualified. */
   read: z.nullable(z.enum(["found", "missed"])),
 });
-/** What a run came to. Only what stayed the same when a run was repeated is told, so a slow machine changes nothing. */
+/** The outcome of a run, limited to facts that are stable across repetitions and machine speeds. */
 export type Course = z.infer<typeof courseSchema>;
 
-/** A member of `Course` in which the miniature is known to differ: what it does instead, and why. */
+/** A known deviation of the lab's model from the real system: the lab's value and the reason. */
 export type Difference<Value> = { readonly inLab: Value; readonly why: string };
 export type Differences = { readonly [Name in keyof Course]?: Difference<Course[Name]> };
 
-/** A run that the real system is put through, and what is known of the miniature in it. */
+/** A conformance run, with the known deviations of the lab's model. */
 export type PlannedRun = {
   readonly fault: MeasuredFault;
-  /** How long it lasts, in detection timeouts. */
+  /** Fault duration, in failure timeouts. */
   readonly timeouts: number;
-  /** A real parameter that is set for this run, and the axes that stand for it. */
+  /** A real parameter set for this run, and the equivalent cluster patch. */
   readonly setting?: { readonly name: string; readonly cluster: ClusterPatch };
-  /** Who leads in the end is drawn by lot, each time anew. */
+  /** The final primary is non-deterministic, so `after` is not compared. */
   readonly isAfterOpen?: true;
   readonly differs?: Differences;
 };
 
-/** A real system that is run through the schedule of `schedule.ts`. */
+/** A real system and the conformance runs to measure on it. */
 export type PlannedSystem = {
   readonly preset: string;
   readonly sites: 2 | 3;
-  /** The real parameter that is the detection timeout, as it is set. */
+  /** The real parameter that acts as the failure timeout, and its configured value. */
   readonly timeout: { readonly name: string; readonly value: string; readonly ms: number };
   readonly runs: readonly PlannedRun[];
 };
 
 const resultSchema = z.strictObject({
   ...courseSchema.shape,
-  /** The words of the real system's own error, where it gave one. */
+  /** The real system's error message, if any. */
   error: z.nullable(z.string()),
 });
 export type Result = z.infer<typeof resultSchema>;
 
-/** What `npm run conformance` writes, by preset and by the title of a run. */
+/** Output of `npm run conformance`, keyed by preset and run title. */
 export const resultsSchema = z.record(
   z.string(),
   z.strictObject({
@@ -72,12 +74,12 @@ export type MeasuredSystem = Omit<PlannedSystem, "runs"> & {
   readonly runs: readonly MeasuredRun[];
 };
 
-/** The name of a run: no two of a system have the same. */
+/** A run's title, unique within its system. */
 export function titleOf({ fault, timeouts, setting }: PlannedRun): string {
   return `${fault} for ${timeouts} timeouts${setting === undefined ? "" : `, ${setting.name}`}`;
 }
 
-/** What the miniature does: as the real one, but for the differences on record. */
+/** The outcome expected of the lab's model: the real outcome with the known deviations applied. */
 export function inLabOf({ real, differs = {} }: MeasuredRun): Course {
   const inLab = Object.entries(differs).map(([name, difference]) => [name, difference.inLab]);
   return { ...real, ...Object.fromEntries(inLab) };

@@ -13,10 +13,10 @@ const silentSource: Differences = {
   },
 };
 
-/** With the first primary gone for good, as far as its successor knows. */
+/** Fault duration, in failure timeouts, that is long enough for a failover to complete. */
 const long = 4;
 
-/** What `npm run conformance` puts through the schedule, and where the miniatures are known to differ. */
+/** The runs of `npm run conformance`, with the known deviations of the lab's models. */
 export const plannedSystems: readonly PlannedSystem[] = [
   {
     preset: "postgres-async",

@@ -8,21 +8,21 @@ export const sites = ["mumbai", "pune", "frankfurt"] as readonly string[] as rea
   SiteId,
 ];
 const [first, second] = sites;
-/** The detection timeout of every miniature that is compared. */
+/** Failure timeout of every preset under comparison. */
 export const timeoutMs = 3000;
-/** A write is on its way when the fault comes, as it was on the real wire. */
+/** Chosen so that a write is in flight when the fault starts, as in the real runs. */
 export const faultMs = 5040;
 export const writes = { fromMs: 1000, everyMs: 100, afterMs: 8000 };
-/** So long is looked at who serves, however soon the fault was undone. */
+/** Minimum observation period, in failure timeouts, however short the fault. */
 export const leastTimeouts = 4;
-/** The real clients gave up a connection that was not answered; else what they ask of a frozen site would pile up. */
+/** Client timeout. Without it, requests to a paused site would pile up. */
 export const patienceMs = 1000;
 export const insider = "inside";
 export const outsider = "world";
 export const reader = "reader";
-/** A client at the second site looks for each write of the first one's so long after it was sent. */
+/** Delay between sending a write at the first site and reading it at the second. */
 export const readerAfterMs = 15;
-/** Between the two blows of `cut, then crash`. */
+/** Delay between the two faults of `cut, then crash`. */
 export const cutBeforeCrashMs = 1500;
 export const firstSite = first;
 
@@ -32,8 +32,8 @@ export function writesUntilMs({ timeouts }: PlannedRun, timeout: number): number
 }
 
 /**
- * The schedule that the real systems went through: three sites 40 ms apart, a client inside the first
- * primary's site and one of the world, each with a write every 100 ms and a key of its own for every write.
+ * The conformance schedule as a scenario: up to three sites 40 ms apart, one client at the initial primary's site and
+ * one external client. Each writes a unique key every 100 ms.
  */
 export function scheduleOf({ preset, sites: count }: PlannedSystem, run: PlannedRun): ScenarioInput {
   const untilMs = faultMs + run.timeouts * timeoutMs;

@@ -13,10 +13,9 @@ import { rds } from "./rds";
 import { redis } from "./redis";
 import { registries } from "./registries";
 
-/** What a lab runs when nobody chooses. */
 export const defaultPreset = "postgres-async";
 
-/** The presets of this lab, in the order in which menus show them. */
+/** All presets, in menu order. */
 export const presets: readonly Preset[] = [
   ...postgres,
   ...redis,

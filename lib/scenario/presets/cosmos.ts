@@ -1,7 +1,7 @@
 import { eachAlone } from "./documented";
 import type { Preset } from "./preset";
 
-/** Databases whose clients carry a token of what they have written and read. */
+/** Databases that provide session guarantees through client-held tokens. */
 export const sessions: readonly Preset[] = [
   {
     name: "cosmosdb-session",

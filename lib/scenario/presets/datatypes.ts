@@ -1,7 +1,7 @@
 import { eachAlone, ledAway } from "./documented";
 import type { Preset } from "./preset";
 
-/** Systems whose data types know how to merge. */
+/** Databases built on CRDTs. */
 export const datatypes: readonly Preset[] = [
   {
     name: "redis-active-active",

@@ -1,29 +1,33 @@
 import type { MeasuredFault } from "../measured/measured";
 import type { Source } from "./source";
 
-/** What a client's last write before the end of the fault comes to. */
+/** Outcome of a client's last write before the fault ends. */
 export type Told = "saved" | "refused" | "no answer";
 export type DocumentedFault = Exclude<MeasuredFault, "wipe" | "cut, then crash">;
 
-/** One fault of the schedule, as documentation, source or an issue tells it of a system that nobody has run here. */
+/**
+ * Behaviour under one conformance fault, taken from vendor documentation, source code or issues rather than measured.
+ */
 export type DocumentedRun = {
   readonly fault: DocumentedFault;
-  /** Who is inside the site that it befell; with `alone`, inside the one that is left. */
+  /** Outcome for a client at the affected site; for `alone`, at the surviving site. */
   readonly inside: Told;
-  /** Who is elsewhere, and finds a site as clients of the real system do. */
+  /** Outcome for an external client that locates a site as the real system's clients do. */
   readonly world: Told;
-  /** What the real one does, in a sentence. */
+  /** One sentence describing the real system's behaviour. */
   readonly text: string;
   readonly sources: readonly Source[];
-  /** Whoever is inside hears ok for a while, and that is lost afterwards. */
+  /** The local client's writes are acknowledged for a while and later lost. */
   readonly isLossy?: true;
-  /** Where the miniature does something else: what, and why. */
+  /** How and why the lab's model deviates. */
   readonly inLab?: { readonly inside?: Told; readonly world?: Told; readonly why: string };
 };
 
 type Written = Pick<DocumentedRun, "text" | "sources">;
 
-/** Where each site answers by itself, a cut stops nobody, and a crash only those inside. */
+/**
+ * Runs for systems whose sites serve independently: local writes succeed even when every other site is unreachable.
+ */
 export function eachAlone(
   cut: Written,
   whenOthersAreGone: Omit<DocumentedRun, "fault" | "inside">,
@@ -34,7 +38,7 @@ export function eachAlone(
   ];
 }
 
-/** Clients of the world turn to another site at once here, whatever they do there. */
+/** A common deviation: the lab's external clients fail over immediately, even where the real system's do not. */
 export const ledAway = {
   world: "saved",
   why: "Here external clients fail over to the nearest site that responds.",

@@ -6,7 +6,7 @@ const mysqlFailures: readonly Source[] = [
   { of: "MySQL worklog", version: "WL#9050", pages: "majority loss" },
 ];
 
-/** Databases in which every site writes and a group orders all writes before any of them counts. */
+/** Multi-primary databases that totally order and certify writes before committing them. */
 export const certifying: readonly Preset[] = [
   {
     name: "galera",

@@ -6,7 +6,7 @@ const kafkaReplication: readonly Source[] = [
   { of: "Apache Kafka", version: "3.8", pages: "Partition.scala" },
 ];
 
-/** A replicated log whose leader waits for every copy that keeps up. */
+/** A replicated log whose leader waits for every in-sync replica. */
 export const replicatedLogs: readonly Preset[] = [
   {
     name: "kafka",

@@ -17,7 +17,7 @@ const sqlServerFailover: readonly Source[] = [
   },
 ];
 
-/** Systems with one primary and deciders of their own. */
+/** Primary-replica systems, each with its own failover mechanism. */
 export const oneWriter: readonly Preset[] = [
   {
     name: "mysql-semisync",

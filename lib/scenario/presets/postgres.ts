@@ -51,7 +51,7 @@ const syncRep: readonly Source[] = [
   { of: "PostgreSQL", version: "15", pages: "measured with the postgres-sync configuration" },
 ];
 
-/** PostgreSQL under Patroni, and a single server of it. */
+/** PostgreSQL with Patroni, and standalone PostgreSQL. */
 export const postgres: readonly Preset[] = [
   {
     name: "postgres-async",

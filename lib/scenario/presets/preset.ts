@@ -2,57 +2,57 @@ import type { Cluster, ClusterMode, ClusterPatch } from "../../protocol/cluster"
 import type { DocumentedRun } from "./documented";
 import type { Source } from "./source";
 
-/** A parameter of the real system beside what stands for it in class. */
+/** A parameter of the real system and its classroom equivalent. */
 export type RealParameter = { readonly name: string; readonly real: string; readonly classroom: string };
 
-/** What the clients of a real system do by themselves when a site does not answer. */
+/** Documentation of how the real system's clients handle an unresponsive site. */
 export type ClientSide = {
-  /** One thing a line: time-outs, the next address, what counts as healthy, when they go back. */
+  /** One fact per entry: timeouts, failover order, health checks, failback. */
   readonly real: readonly string[];
   readonly sources: readonly Source[];
 };
 
 /**
- * How the clients of a system behave, in class scale: what its drivers do by themselves, and whatever leads them to a
- * site (the real figures are its `clients`). Times are a tenth of the real ones, but no answer is awaited for less
- * than a second: the cities are as far apart as they are. It holds for customers who live somewhere; those without a home ask once, and wait.
+ * Client retry, routing and failover policy at classroom scale; `Preset.clients` has the real values. Times are a
+ * tenth of the real ones, but timeouts are at least a second because geographic latency is not scaled. Applies to
+ * clients with a home city; the others send one attempt and wait.
  */
 export type Driver = {
-  /** How they look for a site, where that is not the cluster's own `route`. A name is cached as long as a route says. */
+  /** Overrides the cluster's `route`. DNS results are cached for the route's TTL. */
   readonly route: Cluster["route"] | null;
-  /** An attempt without an answer is given up after this. */
+  /** Timeout per attempt. */
   readonly attemptMs: number;
-  /** Attempts for one operation at most; the patience of whoever asked ends them, too. */
+  /** Maximum attempts per operation. The caller's timeout also ends retries. */
   readonly attempts: number;
-  /** The pause before the second attempt; each further one is twice as long, up to `longestPauseMs`. */
+  /** Backoff before the second attempt. It doubles with each retry, up to `longestPauseMs`. */
   readonly pauseMs: number;
   readonly longestPauseMs: number;
-  /** So many attempts in a row must fail for a site to be passed over, where there are others. */
+  /** Consecutive failures after which a site is skipped, if there are others (HAProxy's `fall`). */
   readonly fall: number;
-  /** They go back to it once it has answered checks for so long … */
+  /** How long a recovered site must pass health checks before clients fail back to it. */
   readonly backAfterMs: number;
-  /** … and, where this is so, has caught up with what the others had when it came back. */
+  /** Whether failback also waits until the site has the writes that the others held when it recovered. */
   readonly needsCaughtUp: boolean;
 };
 
-/** A real system as a row of axes. Everything left out has the plain default of its mode. */
+/** A real system modelled as a cluster configuration. Omitted axes take the mode's defaults. */
 export type Preset = {
   readonly name: string;
   readonly title: string;
-  /** What a class calls it; after a comma, what it is known for. */
+  /** Short display name, optionally followed by a comma and its distinguishing feature. */
   readonly plainly: string;
   readonly paragraph: string;
-  /** How many sites a pod has when nobody says. */
+  /** Default number of sites in a pod. */
   readonly sites: number;
   readonly cluster: Omit<ClusterPatch, "preset"> & { readonly mode: ClusterMode };
   readonly clients: ClientSide;
-  /** What its clients do in class otherwise than most: `lib/scenario/drivers.ts`. */
+  /** Overrides of the default driver; see `driverOf`. */
   readonly driver?: Partial<Driver>;
   readonly realParameters: readonly RealParameter[];
-  /** What the real system has and the lab has not: one sentence each. */
+  /** Features of the real system that the lab does not model, one per entry. */
   readonly leavesOut: readonly string[];
-  /** Where the real values were read. */
+  /** Sources for the real values. */
   readonly sources: readonly Source[];
-  /** What is written of the real one in an accident; absent where it was measured instead (`lib/scenario/measured/`). */
+  /** Documented behaviour under faults. Absent for systems that were measured instead; see `measuredSystems`. */
   readonly documented?: readonly DocumentedRun[];
 };

@@ -45,7 +45,7 @@ const riakSource: readonly Source[] = [
   { of: "Riak core", version: "3.0.9", pages: "riak_core_apl.erl and its tests" },
 ];
 
-/** Systems without a leader, where quorums of the sites that hold a key answer for it. */
+/** Leaderless systems that read and write through quorums of a key's replicas. */
 export const quorums: readonly Preset[] = [
   {
     name: "cassandra-local-quorum",

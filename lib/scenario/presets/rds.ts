@@ -20,7 +20,7 @@ const rdsFailover: readonly Source[] = [
   { of: "Amazon RDS user guide", readIn: "December 2026", pages: "failing over a Multi-AZ DB instance" },
   { of: "AWS knowledge center", readIn: "December 2026", pages: "why an instance failed over" },
 ];
-/** The provider does the same for both of its deployments. */
+/** Shared by both Multi-AZ deployment types. */
 const rdsRuns: readonly DocumentedRun[] = [
   {
     ...{ fault: "crash", inside: "refused", world: "saved" },
@@ -34,7 +34,7 @@ const rdsRuns: readonly DocumentedRun[] = [
   },
 ];
 
-/** Amazon's two deployments with a primary, which its provider replaces. */
+/** Amazon RDS's two Multi-AZ deployment types, with provider-managed failover. */
 export const rds: readonly Preset[] = [
   {
     name: "rds-multi-az",

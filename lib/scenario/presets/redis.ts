@@ -6,7 +6,7 @@ const redisCluster: readonly Source[] = [
   { of: "Valkey", version: "8.0.1", pages: "cluster_legacy.c" },
 ];
 
-/** Redis with one writer: watched from beside, or by the other shards of its cluster. */
+/** Primary-replica Redis, monitored by Sentinel or by the other shards of a Redis Cluster. */
 export const redis: readonly Preset[] = [
   {
     name: "redis-sentinel",

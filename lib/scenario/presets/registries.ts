@@ -13,7 +13,7 @@ const consulModes: readonly Source[] = [
   },
 ];
 
-/** Small stores that other systems ask who leads, and whose readers may be shown the past. */
+/** Coordination services: consensus for writes, with local reads that may be stale. */
 export const registries: readonly Preset[] = [
   {
     name: "zookeeper",

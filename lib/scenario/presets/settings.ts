@@ -2,18 +2,20 @@ import type { ClusterPatch } from "../../protocol/cluster";
 import type { Accident, Likely } from "../expected/expected";
 import type { Source } from "./source";
 
-/** One value of a setting, as its makers write it. */
+/** One value of a setting, in the vendor's spelling. */
 export type SettingValue = {
   readonly value: string;
   readonly patch: Omit<ClusterPatch, "preset" | "mode">;
-  /** When a write is answered, or what else it decides, in half a sentence. */
+  /** A phrase describing the value's effect, such as when a write is acknowledged. */
   readonly means: string;
-  /** Whether saved writes are lost by an accident, and whether old ones are read; a test holds the miniature to it. */
+  /**
+   * Expected loss of acknowledged writes (`lost`) and stale reads (`stale`) per fault. Simulation tests check both.
+   */
   readonly lost?: Readonly<Partial<Record<Accident, Likely>>>;
   readonly stale?: Readonly<Partial<Record<Accident, Likely>>>;
 };
 
-/** A setting that whoever runs a system must know, by its makers' name. */
+/** A key durability or consistency setting, under the vendor's name for it. */
 export type Setting = {
   readonly presets: readonly string[];
   readonly name: string;
@@ -179,7 +181,7 @@ export const settings: readonly Setting[] = [
   },
 ];
 
-/** One replica, whichever answers first; without it a write is not known to be safe. */
+/** Waits for the first replica to respond, and never falls back to asynchronous replication. */
 function one(): NonNullable<ClusterPatch["sync"]> {
   return { rule: "any", count: 1, strict: true };
 }

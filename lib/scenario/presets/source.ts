@@ -1,6 +1,6 @@
 /**
- * Where a reader can check a claim: pages or files, in the version for which the claim holds. What has none, such as
- * the manual of a managed service, has the month in which it was read.
+ * A citation: pages or files, and the version to which the claim applies. Unversioned sources, such as the manual of
+ * a managed service, give the month of access instead.
  */
 export type Source = { readonly of: string; readonly pages: string } & (
   | { readonly version: string }
@@ -8,7 +8,7 @@ export type Source = { readonly of: string; readonly pages: string } & (
 );
 type Month = "August" | "December";
 
-/** "PostgreSQL 18: libpq, connection strings". */
+/** Formats a citation, e.g. "PostgreSQL 18: libpq, connection strings". */
 export function sourceWords(source: Source): string {
   if ("version" in source) return `${source.of} ${source.version}: ${source.pages}`;
   return `${source.of}, accessed ${source.readIn}: ${source.pages}`;

@@ -1,8 +1,8 @@
 import type { ErrorCode } from "../../protocol/error-code";
 
-/** The words of a real system's own errors, where the lab refuses a client by this code. */
+/** A real system's error messages, keyed by the lab's equivalent error code. */
 export type Voice = {
-  /** Who speaks: "PostgreSQL". */
+  /** The product that emits them, e.g. "PostgreSQL". */
   readonly speaker: string;
   readonly errors: Partial<Readonly<Record<ErrorCode, string>>>;
 };
@@ -52,7 +52,7 @@ const resolving =
   "Unable to access availability database 'votes' because the database replica is not in the PRIMARY or SECONDARY role. (983)";
 const loading = "LOADING Redis is loading the dataset in memory";
 
-/** By the preset's name. A system that refuses nothing has no words: Yjs takes every change. */
+/** Keyed by preset name. Yjs has no entry because it never rejects a change. */
 const voices: Readonly<Record<string, Voice>> = {
   "postgres-async": postgres,
   "postgres-sync": postgres,
@@ -115,7 +115,7 @@ const voices: Readonly<Record<string, Voice>> = {
       TIMEOUT: "TimeoutException: Expiring 1 record(s) for votes-0:120000 ms has passed since batch creation",
     },
   },
-  // Whoever asks for an address that nobody holds is answered by the operating system alone.
+  // When no server holds the virtual IP, the error comes from the operating system.
   "keepalived-pair": { speaker: "Linux", errors: { NO_PRIMARY: "No route to host" } },
   "etcd-raft": {
     speaker: "etcd",
