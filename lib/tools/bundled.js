@@ -5,12 +5,11 @@ import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { build, transform } from "esbuild";
 
-// `node bundled.js PROGRAM.ts ARGS…` runs a program of this project as one file of plain JavaScript, as pages and the
-// packed server have it. Loaded by tsx, every function is given its name as it is made, which takes a fifth to a
-// third of a simulation's time.
+// `node bundled.js PROGRAM.ts ARGS…` bundles a TypeScript program with esbuild and runs it. This avoids tsx, whose
+// function-name preservation (`keepNames`) costs a fifth to a third of a simulation's run time.
 
 /**
- * The bundle lies elsewhere than its sources, and must find what they would.
+ * The bundle runs from a temporary directory, so resolve packages and `import.meta` as the sources would.
  * @type {import("esbuild").Plugin}
  */
 const inPlace = {
@@ -37,7 +36,7 @@ const outfile = join(folder, "program.mjs");
 await build({
   ...{ entryPoints: [resolve(program)], outfile, bundle: true },
   ...{ platform: "node", format: "esm", plugins: [inPlace] },
-  // Once it is read it removes itself, so that a program that is interrupted leaves nothing behind.
+  // The bundle deletes itself once loaded, so an interrupted run leaves no files behind.
   banner: { js: `(await import("node:fs")).rmSync(${JSON.stringify(folder)}, { recursive: true });` },
 });
 process.argv = [process.execPath, resolve(program), ...args];

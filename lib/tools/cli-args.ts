@@ -4,7 +4,7 @@ import { limits } from "../protocol/limits";
 import { presets } from "../scenario/presets/all";
 import { type Seeds, seedsOf } from "./command-line";
 
-/** What a command line asks for. */
+/** Parsed arguments of `faultline sim`. */
 export type CliArgs =
   | { readonly action: "list" }
   | { readonly action: "schema" }
@@ -19,7 +19,7 @@ export type CliArgs =
       readonly students: number;
       readonly seeds: readonly number[];
     }
-  /** Ask the same schedule of other systems. */
+  /** Run the same scenario on several presets. */
   | {
       readonly action: "compare";
       readonly files: readonly string[];
@@ -30,7 +30,7 @@ export type CliArgs =
       readonly action: "run";
       readonly files: readonly string[];
       readonly bundled: readonly string[];
-      /** Null: the seed of each scenario. */
+      /** Null uses each scenario's own seed. */
       readonly seeds: readonly number[] | null;
       readonly reportFile: string | null;
       readonly traceFile: string | null;
@@ -65,7 +65,7 @@ From a source checkout: npm -s run sim -- …
 
 const seedsAtMost = 1_000_000;
 
-/** Reads the command line; an error is one line that says what was expected. */
+/** Parses the command line. Errors are one-line, user-facing messages. */
 export function readArgs(argv: readonly string[]): Result<CliArgs, string> {
   const parsed = parse(argv);
   if (!parsed.ok) return parsed;

@@ -25,7 +25,7 @@ import { withoutFaults } from "./solo/workload";
 
 type RunArgs = Extract<CliArgs, { action: "run" }>;
 
-/** Exit status: an expectation or the determinism check failed; bad input. */
+/** Exit status when an expectation or the determinism check fails. */
 const failed = 1;
 
 function main(argv: readonly string[]): number | Promise<number> {
@@ -52,7 +52,7 @@ function main(argv: readonly string[]): number | Promise<number> {
   }
 }
 
-/** Every scenario is read before the first one runs, so that bad input leaves nothing on stdout. */
+/** Validates every scenario before running any, so that invalid input leaves stdout empty. */
 async function runAll(args: RunArgs): Promise<number> {
   const plans = plansOf(args);
   if (!plans.ok) return complain(plans.error);
@@ -68,7 +68,7 @@ async function runAll(args: RunArgs): Promise<number> {
   return status;
 }
 
-/** One row a system: what the same schedule comes to there. Who cannot run it is left out, with the reason on stderr. */
+/** Prints one row of metrics per scenario and preset. Incompatible presets are reported on stderr and skipped. */
 function compare({ files, bundled, presets: names }: Extract<CliArgs, { action: "compare" }>): number {
   const scripts: Script[] = [];
   for (const read of [...files.map(readScenarioInput), ...bundled.map(bundledInput)]) {
@@ -106,7 +106,9 @@ function shrinkFile({ file, seed }: Extract<CliArgs, { action: "shrink" }>): num
   return 0;
 }
 
-/** One report an act: its class of bots is told nothing that a real one would not be. */
+/**
+ * Plays each act with bots, which get only the instructions a real class would, and prints a report per act and seed.
+ */
 async function playLesson(args: Extract<CliArgs, { action: "lesson" }>): Promise<number> {
   const { lesson: name, students, seeds } = args;
   const read = readLesson(name, warn);

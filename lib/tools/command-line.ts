@@ -13,12 +13,12 @@ import { parseLessonYaml } from "./lesson/lesson-yaml";
 import { readValueOf } from "./reading/document";
 import { isGzip, largestText, textOf } from "./reading/text";
 
-/** npm starts scripts in the project's folder; the names on its command line are relative to the caller's. */
+/** Resolves a path against the caller's directory (INIT_CWD), since npm runs scripts in the project root. */
 export function pathOf(file: string): string {
   return resolve(process.env.INIT_CWD ?? ".", file);
 }
 
-/** The text of a file, unpacked where it is gzip, as far as it came where it was cut off; an error says what was expected. */
+/** Reads a text file, decompressing gzip even if it is truncated. Errors are user-facing. */
 export function readText(file: string): Result<string, string> {
   try {
     const bytes = readFileSync(pathOf(file));
@@ -32,10 +32,10 @@ export function readText(file: string): Result<string, string> {
   }
 }
 
-/** Seeds in a row, both ends included. */
+/** An inclusive range of seeds. */
 export type Seeds = { readonly from: number; readonly to: number };
 
-/** Reads what follows `--seed` (one) or `--seeds` (a range); null where neither was given. */
+/** Parses `--seed N` or `--seeds A..B`; null if neither is given. */
 export function seedsOf(one: string | undefined, range: string | undefined): Result<Seeds | null, string> {
   if (one !== undefined && range !== undefined) {
     return err("command line: expected either --seed or --seeds");
@@ -65,7 +65,7 @@ export function readScenario(file: string): Result<Plan, string> {
   return read.ok ? ok(read.value.plan) : read;
 }
 
-/** Reads a scenario that can be run, as it stands in its file. */
+/** Validates a scenario file and returns it as written, without defaults. */
 export function readScenarioInput(file: string): Result<ScenarioInput, string> {
   const read = readBoth(file);
   return read.ok ? ok(read.value.input) : read;
@@ -78,7 +78,7 @@ function readBoth(file: string): Result<{ readonly plan: Plan; readonly input: S
   const plan = planOf(value.value);
   if (!plan.ok) return refused(plan.error);
   const problem = tooLarge(plan.value);
-  // A plan was made of it, so it has the shape of a scenario.
+  // Safe cast: `planOf` has validated the value.
   return problem === null ? ok({ plan: plan.value, input: value.value as ScenarioInput }) : refused(problem);
 }
 

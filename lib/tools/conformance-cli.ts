@@ -41,7 +41,7 @@ async function main(args: readonly string[]): Promise<number> {
   return results.some((one) => one.unexplained.length > 0) ? 1 : 0;
 }
 
-/** What is to be run, or what was wrong with the command line. */
+/** Returns the parsed arguments or an error message. */
 function readArgs(args: readonly string[]) {
   try {
     const options = { recorded: { type: "boolean" }, fault: { type: "string" } } as const;
@@ -63,7 +63,7 @@ function readArgs(args: readonly string[]) {
   }
 }
 
-/** Each system in real time, in networks of its own that end with this program; a number is the exit status. */
+/** Runs each real system in temporary network namespaces. Returns the results, or an exit status. */
 async function measure(
   systems: readonly PlannedSystem[],
   fault: string,
@@ -104,7 +104,7 @@ function printRecorded(planned: PlannedSystem): readonly Conformance[] {
   return measured.runs.filter((run) => titles.includes(titleOf(run))).map((run) => printRun(planned, run));
 }
 
-/** One run of the real system beside its miniature. */
+/** Prints the real and simulated outcomes of one run. */
 function printRun(system: PlannedSystem, run: MeasuredRun): Conformance {
   const result = conformanceOf(system, run);
   const { inLab, differs, unexplained } = result;
@@ -129,7 +129,7 @@ function wordsOf({ writer, wait, lost, told, after, read }: Course): string {
   return `writer: ${writer}, downtime: ${waited}, lost writes: ${lost}, local writes: ${told}, final role: ${after ?? "not compared"}${reader}`;
 }
 
-// What is left of a real run, a cable or a client that still waits, ends here.
+// Exit explicitly: open sockets and pending client requests would keep the process alive.
 void main(process.argv.slice(2)).then(process.exit, (error: unknown) => {
   process.stderr.write(`${error instanceof Error ? error.stack : error}\n`);
   process.exit(2);

@@ -4,12 +4,12 @@ import { scheduleOf, timeoutMs } from "../scenario/measured/schedule";
 import { planOf } from "../scenario/plan";
 import { runPlan } from "../sim/run";
 
-/** What a miniature did under the schedule that the real system went through. */
+/** A preset's simulated outcome compared with the real system's under the same fault schedule. */
 export type Conformance = {
   readonly inLab: Course;
-  /** In which respects that is not what the real one did. */
+  /** Fields that differ from the real outcome. */
   readonly differs: readonly (keyof Course)[];
-  /** In which it is not what the record says of the miniature: a new difference, or one that was mended. */
+  /** Fields that contradict the recorded deviations: a new difference, or one that has been fixed. */
   readonly unexplained: readonly (keyof Course)[];
 };
 
@@ -18,8 +18,8 @@ export function conformanceOf(system: PlannedSystem, run: MeasuredRun): Conforma
   if (!plan.ok) throw new Error(`${system.preset}: ${plan.error.path}: ${plan.error.expected}`);
   const inLab = courseOf(runPlan(plan.value, { checks: [] }).report, run, timeoutMs);
   const differs = unlike(inLab, run.real);
-  // A recorded difference may fall within the tolerance of a new measurement, so only unrecorded ones count. One that
-  // was fixed shows as a change from the recorded behaviour of the miniature.
+  // A recorded difference may fall within the tolerance of a new measurement, so only unrecorded ones count here. A
+  // fixed difference shows up as a mismatch with the expected lab outcome.
   const news = differs.filter((name) => run.differs?.[name] === undefined);
   return { inLab, differs, unexplained: [...new Set([...news, ...unlike(inLab, inLabOf(run))])] };
 }

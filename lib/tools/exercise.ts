@@ -19,29 +19,29 @@ import type { World } from "../sim/world";
 import { ddmin } from "./shrink/ddmin";
 import type { Script } from "./solo/scripts";
 
-/** How a story ended under one function, or under whatever stands in its place. */
+/** The result of one merge-exercise test case, under a merge function or an alternative cluster configuration. */
 export type Ending = {
-  /** What went wrong, in one sentence; null where everything that must hold holds. */
+  /** One-sentence failure message; null if the test passed. */
   readonly wrong: string | null;
-  /** Whether anybody was told that it is saved. */
+  /** Whether any write was acknowledged. */
   readonly saidYes: boolean;
-  /** What the cities show. */
+  /** The final value of the key. */
   readonly end: Json;
   /** Why the sandbox stopped the function, if it did. */
   readonly runaway?: string | undefined;
 };
 
-/** The same, and how it came to that. */
+/** A test result with the details needed to explain and replay it. */
 export type Played = Omit<Ending, "runaway"> & {
-  /** What happened, a sentence each. */
+  /** A narrative of the run, one sentence per event. */
   readonly lines: readonly string[];
-  /** Every call of the function behind what the cities show in the end, the last one last. */
+  /** The merge calls that produced the final value, in order. */
   readonly merges: readonly Merge[];
-  /** The same as a run by hand: what people did stands in it as what they do. */
+  /** An equivalent scenario, with the clients' operations in its timeline. */
   readonly scenario: Script;
 };
 
-/** One call: what the function got and returned, and what was done on one side only, a clause each. */
+/** One call of the merge function. `didA` and `didB` describe the writes unique to each side. */
 export type Merge = {
   readonly args: MergeCall["args"];
   readonly result: Json;
@@ -72,13 +72,13 @@ function mergeOf(people: People, call: MergeCall, deeds: ReadonlyMap<OpId, Deed>
 
 type Noted = Deed & { readonly atMs: number; isSaved: boolean };
 
-/** Where only the end of a story is wanted, engines keep the state of the rule `app` alone, and trace nothing. */
+/** Faster engines for runs that need only a verdict: state for the `app` rule only, and no tracing. */
 const judged: Machines = {
   ...sound,
   createEngine: (identity) => sound.createEngine({ ...identity, only: "app", traced: "none" }),
 };
 
-/** How a story ends. */
+/** Runs a test case and returns only its result. */
 export function judgeStory(people: People, story: Story, cluster: ClusterPatch): Ending {
   const { wrong, saidYes, end, fault } = play(
     people,
@@ -89,12 +89,12 @@ export function judgeStory(people: People, story: Story, cluster: ClusterPatch):
   return { wrong, saidYes, end, ...(isRunaway(fault) && { runaway: fault }) };
 }
 
-/** Plays a story and tells it. */
+/** Runs a test case and returns its result with a narrative, the merge calls and a replayable scenario. */
 export function playStory(people: People, story: Story, cluster: ClusterPatch): Played {
   const { wrong, saidYes, end, ...seen } = play(people, story, cluster, sound);
   const { deeds, program, scenario, noted } = seen;
   const versions = seen.replicated.map((op) => versionOf(op));
-  // Where a promise is agreed on first, some are not given one: that is the price.
+  // Without a merge function, the cluster protects the invariant by refusing some writes; list those too.
   const refused = program === undefined ? [...noted.values()].filter(({ isSaved }) => !isSaved) : [];
   return {
     ...{ wrong, saidYes, end },
@@ -112,7 +112,7 @@ export function playStory(people: People, story: Story, cluster: ClusterPatch): 
   };
 }
 
-/** People look at the key in their city and write upon what they see, whatever happens to the network. */
+/** Simulates a test case: under its faults, each client reads the key locally and writes based on that value. */
 function play(people: People, story: Story, cluster: ClusterPatch, machines: Machines) {
   const scenario = {
     ...{ name: "Merge function test", seed: story.seed, sites: [...story.sites], cluster, timeoutMs: 2_000 },
@@ -134,7 +134,7 @@ function play(people: People, story: Story, cluster: ClusterPatch, machines: Mac
   const shown = up.map((host) => host.snapshot().keys[key]);
   const agree = isSettled && new Set(up.map((host) => host.dataDigest())).size === 1;
   const program = plan.value.cluster.app.rules[0]?.code;
-  // A write that was lost with a crashed site had not been replicated.
+  // With a merge function only replicated writes count, since a crash may have lost the others.
   const lasts = (opId: OpId, { isSaved }: Noted) => (program === undefined ? isSaved : replicated.has(opId));
   const deeds = new Map([...noted].filter(([opId, one]) => lasts(opId, one)));
   const end = shown[0]?.value ?? null;
@@ -224,7 +224,7 @@ function letPeopleWrite(world: World, people: People, story: Story, noted: Map<O
 
 type Line = { readonly atMs: number; readonly text: string };
 
-/** The story as one would tell it: who wrote what, and whom they had not heard from. */
+/** Describes the faults and writes in time order, noting which cities' writes each writer had not seen. */
 function told(
   story: Story,
   people: People,
@@ -257,7 +257,7 @@ function told(
   return lines.sort((a, b) => a.atMs - b.atMs).map(({ text }) => text);
 }
 
-/** The smallest part of a story that still goes wrong: fewer accidents and deeds, then fewer cities. */
+/** Shrinks a failing test case by removing faults and writes, then cities. */
 export function smallestStory(people: People, story: Story, cluster: ClusterPatch): Story {
   const fails = (part: Story) => judgeStory(people, part, cluster).wrong !== null;
   let kept = story;

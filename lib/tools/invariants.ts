@@ -9,7 +9,7 @@ import type { FaultKind } from "./swarm/faults";
 import { shapeNames } from "./swarm/shapes";
 import type { Swarm } from "./swarm/swarm";
 
-/** What a run can be held against: what histories are checked for, and what the simulator sees besides. */
+/** A checkable property of a run: a history check, or an invariant visible only to the simulator. */
 export type Property =
   | CheckName
   | "rules"
@@ -34,7 +34,7 @@ export type Violation = { readonly property: Property; readonly what: string };
 
 type Judge = (run: Run) => string | null;
 
-/** The properties that are not checks of histories. Each gives the sentence of its violation, or null. */
+/** Checkers for the simulator's invariants. Each returns a violation message or null. */
 const judges: Readonly<Record<Exclude<Property, CheckName>, Judge>> = {
   rules: ({ stops }) => stops[0] ?? null,
   accounted: ({ report: { ledger } }) =>
@@ -69,7 +69,7 @@ const judges: Readonly<Record<Exclude<Property, CheckName>, Judge>> = {
       : `Write availability was only ${metrics.availabilityWrites}.`,
 };
 
-/** True for the properties that `report.checks` must hold for `violationsOf` to see them. */
+/** True for history checks, which `violationsOf` sees only if they were computed into `report.checks`. */
 export function isCheck(property: Property): property is CheckName {
   return !(property in judges);
 }
@@ -101,7 +101,7 @@ function outOfThinAir(ops: readonly ReportOp[]): string | null {
   return null;
 }
 
-/** A site that discards an acknowledged write traces it. */
+/** Every lost acknowledged write has a `discard` event in the trace. */
 function lossIsTold({ events, report: { incidents } }: Run): string | null {
   const told: ReadonlySet<string> = new Set(
     events.flatMap((event) => (event.kind === "discard" ? [event.op] : [])),
@@ -110,7 +110,7 @@ function lossIsTold({ events, report: { incidents } }: Run): string | null {
   return untold.length === 0 ? null : `No outcome was recorded for ${untold.join(", ")}.`;
 }
 
-/** In one epoch one site alone acknowledges writes. */
+/** At most one site acknowledges writes in each epoch. */
 function oneAcknowledgingPrimary({ report }: Run): string | null {
   const byEpoch = new Map<number, string>();
   for (const op of report.ops) {
@@ -134,14 +134,14 @@ function electionSafety(events: readonly TraceEvent[]): string | null {
   return null;
 }
 
-/** What two logs hold at one position is one and the same write (Raft, section 5.3). */
+/** Logs that have an entry at the same position have the same write there (Raft, section 5.3). */
 function logMatching(events: readonly TraceEvent[]): string | null {
   const byPosition = new Map<string, Map<string, string>>();
   for (const event of events) {
     if (event.kind !== "append" && event.kind !== "apply") continue;
     const { epoch, lsn } = event.position;
     const held = byPosition.get(`${epoch}/${lsn}`) ?? new Map<string, string>();
-    // A site may fill a position again: what it held there before a crash was not durable.
+    // A site may reuse a position if its earlier entry was not durable when it crashed.
     held.set(event.site, event.op);
     for (const op of held.values())
       if (op !== event.op) return `Position ${epoch}/${lsn} is ${op} at one site and ${event.op} at another.`;
@@ -151,10 +151,9 @@ function logMatching(events: readonly TraceEvent[]): string | null {
 }
 
 /**
- * Whether reads are regular (Lamport, On Interprocess Communication, 1986): one that overlaps with no write
- * of its key returns the last that was acknowledged before it, or one of several that overlapped with each
- * other. A write of unknown outcome may still take effect at any time, so it overlaps with all that follows.
- * Null, or the sentence of the first read that returns anything else.
+ * Checks regular-register semantics (Lamport, On Interprocess Communication, 1986): a read concurrent with no write
+ * returns the last acknowledged write, or one of several concurrent last writes. A write of unknown outcome may take
+ * effect at any time, so it is concurrent with everything after it. Returns the first violation or null.
  */
 function irregularRead(ops: readonly ReportOp[]): string | null {
   const writesOf = byKey(ops.filter(({ f, status }) => f !== "get" && status !== "fail"));
@@ -179,7 +178,7 @@ function byKey(ops: readonly ReportOp[]): ReadonlyMap<string, readonly ReportOp[
   return keys;
 }
 
-/** When a write certainly had taken effect. */
+/** The time by which a write has certainly taken effect. */
 function endOf({ status, retMs }: ReportOp): number {
   return status === "ok" && retMs !== null ? retMs : Number.POSITIVE_INFINITY;
 }
@@ -190,10 +189,7 @@ function overlaps(write: ReportOp, fromMs: number, toMs: number): boolean {
 
 type Known = { readonly f: string; readonly shadow: Vector };
 
-/**
- * The first resurrection: a site shows a write again that a deletion there had seen and removed. Null
- * where there is none.
- */
+/** Finds the first resurrection: a write that reappears at a site after a causally later delete removed it. */
 function resurrected(events: readonly TraceEvent[]): string | null {
   const writes = new Map<string, Known>();
   for (const event of events) {
@@ -209,19 +205,21 @@ function resurrected(events: readonly TraceEvent[]): string | null {
   return null;
 }
 
-/** What one kind of cluster promises, and what a swarm must find that it does not. */
+/** A cluster type's guarantees, and the properties that swarm testing must show it does not have. */
 export type PromiseRow = {
   readonly name: string;
   readonly swarm: Swarm;
-  /** How many seeds every change of the code is held against. */
+  /** Number of seeds in the regular test suite. */
   readonly seeds: number;
-  /** Hold in every seed. */
+  /** Properties that must hold for every seed. */
   readonly holds: readonly Property[];
-  /** Found violated within `within` seeds, or the demonstration no longer demonstrates. */
+  /**
+   * Properties that must be violated within `within` seeds, proving that the lab can still demonstrate the anomaly.
+   */
   readonly violable: readonly Violable[];
 };
 
-/** A property that some seed must violate, under changes to the row's swarm where it needs any. */
+/** A property that some seed must violate, with optional overrides of the row's swarm. */
 export type Violable = {
   readonly property: Property;
   readonly within: number;
@@ -231,18 +229,18 @@ export type Violable = {
 
 export const network: readonly FaultKind[] = [...shapeNames, "flaky", "swizzle", "weather", "clog", "pull"];
 export const machines: readonly FaultKind[] = ["crash", "pause", "skew", "jump", "drift", "slow-disk"];
-/** What stops machines and leaves their clocks alone. */
+/** Machine faults that leave clocks alone. */
 export const steady: readonly FaultKind[] = ["crash", "pause", "slow-disk"];
 /**
- * Rows whose runs are short have many, the others few. Every planted bug shows within them
- * (`tests/sim/mutants.test.ts`); ten thousand are run by hand (`tools/soak-cli.ts`).
+ * Rows with fast runs get more seeds. These counts catch every bug injected by the mutation tests; use `npm run
+ * sim:soak` for thousands more.
  */
 export const manySeeds = 100;
 export const fewSeeds = 30;
 export const keeperSeeds = 20;
 export const base = { durationMs: 7000, work: "registers", core: null } as const;
 export const whole: readonly Property[] = ["accounted", "settles", "convergence"];
-/** One log, one writer of it at a time. */
+/** Invariants of a single log with one writer at a time. */
 export const oneLog: readonly Property[] = [
   ...whole,
   "one-acknowledging-primary",

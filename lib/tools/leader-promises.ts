@@ -1,6 +1,6 @@
 import { base, fewSeeds, machines, network, oneLog, type PromiseRow } from "./invariants";
 
-/** The row of a preset of one writer, under everything that can go wrong. */
+/** Builds the row for a single-writer preset under network and machine faults. */
 function preset(
   name: string,
   sites: readonly [number, number],
@@ -16,7 +16,7 @@ function preset(
   };
 }
 
-/** What each real system with one writer promises, and what it does not. */
+/** Guarantees and expected violations of each single-writer preset. */
 export const leaderPromises: readonly PromiseRow[] = [
   preset("postgres-quorum-commit", [4, 5], {
     holds: [...oneLog, "no-acked-loss", "split-brain"],
@@ -28,7 +28,7 @@ export const leaderPromises: readonly PromiseRow[] = [
   preset("mysql-semisync", [3, 4], {
     holds: ["accounted", "one-acknowledging-primary", "election-safety", "log-matching", "loss-is-told"],
     violable: [
-      // Semi-sync falls back to async in silence, and a replica with writes of its own stays out.
+      // Semi-sync silently falls back to async, and a diverged replica cannot rejoin.
       { property: "no-acked-loss", within: 200 },
       { property: "convergence", within: 200 },
     ],
@@ -67,7 +67,7 @@ export const leaderPromises: readonly PromiseRow[] = [
   preset("keepalived-pair", [2, 2], {
     holds: ["accounted", "settles", "convergence"],
     violable: [
-      // Nobody asks a majority: each side of a cut may take the address, and the epoch with it.
+      // There is no quorum, so both sides of a partition can claim the virtual IP in the same epoch.
       { property: "election-safety", within: 200 },
       { property: "log-matching", within: 200 },
       { property: "split-brain", within: 200 },

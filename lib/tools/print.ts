@@ -1,6 +1,6 @@
 /**
- * A text as a terminal may show it: what would steer it, or turn the direction of writing, is written out as in
- * JSON. A line of JSON stays one.
+ * Makes text safe for a terminal by escaping control and bidirectional characters as in JSON. Valid JSON lines stay
+ * valid.
  */
 export function printable(text: string): string {
   return text.replace(steering, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`);
@@ -8,10 +8,7 @@ export function printable(text: string): string {
 
 const steering = /(?!\n)[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/gu;
 
-/**
- * The status that a shell gives a program which SIGPIPE has ended: its output is incomplete, so any other status
- * would be a false verdict.
- */
+/** The shell's exit status for SIGPIPE. The output is incomplete, so any other status would be a false verdict. */
 const readerGone = 141;
 
 function leave(error: NodeJS.ErrnoException): never {
@@ -20,10 +17,10 @@ function leave(error: NodeJS.ErrnoException): never {
 }
 for (const stream of [process.stdout, process.stderr]) stream.on("error", leave);
 
-/** Prints for whoever reads. A reader that has seen enough and left, as `head` does, ends the program quietly. */
+/** Writes to stdout. Exits quietly if the pipe is closed, for example by `head`. */
 export function print(text: string): void {
   process.stdout.write(printable(text));
-  // Checked here as well: the `error` event arrives only once the present computation is done.
+  // Check here too, because the `error` event is not delivered until synchronous work finishes.
   const { errored } = process.stdout;
   if (errored !== null) leave(errored);
 }
@@ -34,7 +31,7 @@ export function warn(line: string): void {
 
 const badInput = 2;
 
-/** Says on stderr what was expected, and gives the exit status of bad input. */
+/** Prints an error to stderr and returns the exit status for invalid input. */
 export function complain(line: string): number {
   process.stderr.write(`${printable(line)}\n`);
   return badInput;

@@ -17,8 +17,8 @@ import { leaderPromises } from "./leader-promises";
 import { shapeNames } from "./swarm/shapes";
 
 /**
- * What every merge rule promises. Strong convergence: sites that have received the same writes hold the same
- * data, at every moment.
+ * Guarantees of every merge rule. Strong convergence means that sites which have received the same writes always hold
+ * the same data.
  */
 const merging: readonly Property[] = [...whole, "none-erased", "strong-convergence", "no-thin-air"];
 const guarantees = [
@@ -43,7 +43,7 @@ function manyWriters(merge: MergeRule, seeds: number, violable: readonly Violabl
   };
 }
 
-/** A merge rule that never drops a value which no writer has read. It promises nothing about what sessions read. */
+/** The row for a merge rule that never drops a value no writer has read. It gives no session guarantees. */
 function keepers(merge: MergeRule): PromiseRow {
   const row = manyWriters(merge, keeperSeeds, [
     { property: "linearizable", within: 30 },
@@ -52,7 +52,7 @@ function keepers(merge: MergeRule): PromiseRow {
   return { ...row, holds: [...merging, "none-silently-lost"] };
 }
 
-/** A kind of cluster is added by adding its row. */
+/** The table of guarantees that drives swarm and soak tests. Add a row for each new cluster type. */
 export const promiseRows: readonly PromiseRow[] = [
   {
     name: "single",
@@ -167,7 +167,7 @@ export const promiseRows: readonly PromiseRow[] = [
       cluster: { mode: "quorum", quorum: { sloppy: true }, repair: { readRepair: "async" } },
     },
     holds: [...whole, "none-erased"],
-    // Two coordinators read the same number and both add to it: one of the increments is gone.
+    // Two coordinators read the same count and both increment it, so one increment is lost.
     violable: [{ property: "lost-update", within: 50 }],
   },
   {
@@ -190,7 +190,7 @@ export const promiseRows: readonly PromiseRow[] = [
     holds: [...whole, "none-erased"],
     violable: [
       { property: "linearizable", within: 30 },
-      // Of two counts side by side a client's resolver keeps the greater.
+      // The client's resolver keeps only the larger of two sibling counts.
       { property: "none-silently-lost", within: 30 },
     ],
   },
@@ -249,7 +249,7 @@ export const promiseRows: readonly PromiseRow[] = [
     holds: [...whole, "log-matching", "loss-is-told", "no-acked-loss"],
     violable: [
       { property: "available", within: 50 },
-      // Another site shows a committed write a little later.
+      // Other sites apply a committed write after a short lag.
       { property: "linearizable", within: 50 },
     ],
   },
@@ -263,7 +263,7 @@ export const promiseRows: readonly PromiseRow[] = [
     holds: [...merging, ...guarantees],
     violable: [
       ...guarantees.map((property) => ({ property, within: 200, cluster: { session: [] } })),
-      // A session that sticks to its site loses its writes when that is gone, and the next one serves it.
+      // When a sticky session's site fails, the next site may not have its writes.
       { property: "read-your-writes", within: 200, cluster: { session: ["sticky"] } },
       { property: "available", within: 50 },
     ],

@@ -7,18 +7,18 @@ import type { Property, Violation } from "./invariants";
 import { passes } from "./shrink/passes";
 import { judgeScenario } from "./soak";
 
-/** Runs that one shrinking may cost. */
+/** Maximum simulations per shrink. */
 const attemptsMax = 3000;
 
-/** A failure that a scenario shows, in words that are equal only for the same anomaly; null where it shows none. */
+/** Runs a scenario and returns a failure signature, equal only for the same anomaly; null if it passes. */
 export type Symptom = (scenario: ScenarioInput) => string | null;
 
-/** The smallest scenario found, and what it cost. */
+/** The smallest scenario found and the number of simulations used. */
 type Shrunk = { readonly scenario: ScenarioInput; readonly attempts: number };
 
 /**
- * Reduces a scenario that shows `symptom` to a smaller one that shows the same: passes are repeated until none
- * of them finds anything more to leave out, or the attempts are used up. Null when it shows nothing.
+ * Minimises a failing scenario while preserving its symptom. Repeats the passes until they reach a fixed point or the
+ * attempt limit. Returns null if the scenario does not fail.
  */
 export function shrink(scenario: ScenarioInput, symptom: Symptom): Shrunk | null {
   const wanted = symptom(scenario);
@@ -40,7 +40,7 @@ export function shrink(scenario: ScenarioInput, symptom: Symptom): Shrunk | null
   return { scenario: { ...kept, timeline }, attempts };
 }
 
-/** The symptom that a property is violated. */
+/** Symptom: `property` is violated. */
 export function brokenProperty(property: Property): Symptom {
   return (scenario) => {
     const [violation] = judgeScenario(scenario, [property]).violations;
@@ -48,7 +48,7 @@ export function brokenProperty(property: Property): Symptom {
   };
 }
 
-/** The symptom that an expectation of the scenario itself is not met. */
+/** Symptom: one of the scenario's own expectations fails. */
 export function brokenExpectation(scenario: ScenarioInput): string | null {
   const plan = planOf(scenario);
   if (!plan.ok) return null;
@@ -56,7 +56,7 @@ export function brokenExpectation(scenario: ScenarioInput): string | null {
   return failedExpectation(scenario, runPlan(plan.value, { detail: "outline", checks }).report);
 }
 
-/** What a minimal scenario is to be kept with: the expectation that it does not meet, where one can say it. */
+/** The `expect` block that asserts a property in a saved scenario; empty if the format cannot express it. */
 export function expectationOf(property: Property): NonNullable<ScenarioInput["expect"]> {
   switch (property) {
     case "no-acked-loss":
@@ -85,8 +85,8 @@ export function expectationOf(property: Property): NonNullable<ScenarioInput["ex
 }
 
 /**
- * The class of an anomaly: its sentence without the names, numbers and values of this one run. A smaller
- * run counts as the same failure only when it fails the same check in the same class.
+ * Normalises a violation message by masking site names, numbers and values. A smaller run reproduces a failure only
+ * if its property and normalised message match.
  */
 export function anomalyClass({ property, what }: Violation, { sites }: ScenarioInput): string {
   const names = sites.map((site) => (typeof site === "string" ? site : site.id).toLowerCase());
@@ -98,7 +98,7 @@ export function anomalyClass({ property, what }: Violation, { sites }: ScenarioI
   return `${property}: ${words.join(" ")}`;
 }
 
-/** The first expectation that a report does not meet, with what was found where it is a verdict; null when all are met. */
+/** Signature of the first failed expectation, including the actual verdict for a check; null if all pass. */
 function failedExpectation(scenario: ScenarioInput, { expect, checks }: Report): string | null {
   const failed = expect.find(({ ok }) => !ok);
   if (failed === undefined) return null;

@@ -7,7 +7,7 @@ const usage = `npm run sim:smallest -- WORD...
   and prints it in the format of lib/scenario/bundled/smallest.json. Each id takes seconds to minutes.
 `;
 
-/** Every word must name a cell, so that nothing is searched for when one is misspelt. */
+/** Validates every word first, so that a typo fails before a long search. */
 function main(words: readonly string[]): number {
   const cells = promiseRows.flatMap(cellsOf);
   const idle = words.find((word) => !cells.some(({ id }) => id.includes(word)));

@@ -12,13 +12,13 @@ import { anomalyClass, type Symptom, shrink } from "./shrink";
 import { judgeScenario, judgeSeed, violableSwarm } from "./soak";
 import { swarmScenario } from "./swarm/swarm";
 
-/** Of so many seeds that show it the one is kept that shrinks most. */
+/** Number of failing seeds to shrink; the smallest result is used. */
 const tries = 3;
 
-/** One cell of the table that must be found violable, under the name of its bundled scenario. */
+/** An expected violation in the table of guarantees, with the id of its bundled scenario. */
 export type Cell = { readonly id: string; readonly row: PromiseRow; readonly violable: Violable };
 
-/** The cells of a row. Where several are about one property, the later ones are numbered. */
+/** A row's expected violations. Repeats of a property get a numeric suffix. */
 export function cellsOf(row: PromiseRow): readonly Cell[] {
   const kind = row.name
     .toLowerCase()
@@ -31,12 +31,12 @@ export function cellsOf(row: PromiseRow): readonly Cell[] {
   });
 }
 
-/** What the bundled scenario of a cell states; null for a property that no scenario can state. */
+/** Null if no scenario expectation can demonstrate the property. */
 function demonstrationOf(property: Property): Demonstration | null {
   return property in demonstrations ? (property as Demonstration) : null;
 }
 
-/** Finds and shrinks a seed that shows what the cell says; null where none of its seeds does. */
+/** Finds and shrinks a counterexample; null if no seed within the limit produces one. */
 export function smallestOf(cell: Cell): Smallest | null {
   const { property, within } = cell.violable;
   const swarm = violableSwarm(cell.row, cell.violable);
@@ -54,7 +54,7 @@ export function smallestOf(cell: Cell): Smallest | null {
   return best;
 }
 
-/** The symptom that the property is violated, in a pod of its row's size, and that the scenario says so. */
+/** Symptom: the property is violated with at least the row's minimum sites, and the bundled expectation detects it. */
 function shownBy({ id, row, violable: { property } }: Cell): Symptom {
   const what = demonstrationOf(property);
   return (scenario) => {
@@ -67,7 +67,7 @@ function shownBy({ id, row, violable: { property } }: Cell): Symptom {
   };
 }
 
-/** A length that a person would have written. */
+/** Rounds the duration up if that preserves the symptom. */
 function rounded(scenario: ScenarioInput, symptom: Symptom): ScenarioInput {
   const lengths = [1000, 100].map((step) => Math.ceil(scenario.durationMs / step) * step);
   const candidates = lengths.map((durationMs) => ({ ...scenario, durationMs }));

@@ -19,18 +19,18 @@ Runs randomised fault simulations and prints every invariant violation.
 Rows: ${promiseRows.map(({ name }) => JSON.stringify(name)).join(", ")}
 `;
 
-/** What a soak is asked to do; `minutes` is infinite where only the seeds end it. */
+/** Parsed soak options. `minutes` is Infinity if there is no time limit. */
 export type SoakArgs = {
-  /** Places in the table of promises. */
+  /** Indices into `guaranteeRows`. */
   readonly rows: readonly number[];
   readonly seeds: Seeds;
   readonly minutes: number;
   readonly cores: number;
-  /** Where minimal scenarios are kept; null keeps none. */
+  /** Output directory for minimal scenarios; null disables shrinking. */
   readonly folder: string | null;
 };
 
-/** Reads the command line; an error is one line that says what was expected. */
+/** Parses the command line. Errors are one-line, user-facing messages. */
 export function readSoakArgs(argv: readonly string[]): Result<SoakArgs | "help", string> {
   const parsed = parse(argv);
   if (!parsed.ok) return parsed;

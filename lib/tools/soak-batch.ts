@@ -5,17 +5,17 @@ import { brokenProperty, expectationOf, shrink } from "./shrink";
 import { judgeSeed } from "./soak";
 import { swarmScenario } from "./swarm/swarm";
 
-/** A promise of a row that one seed broke. A run that did not come to its end broke an `assertion`. */
+/** A guarantee violated by one seed. The property is `assertion` if the run threw. */
 export type Broken = {
   readonly row: string;
   readonly seed: number;
   readonly property: Property | "assertion";
   readonly what: string;
-  /** The smallest scenario that breaks it; null where none was wanted, or found. */
+  /** A minimal reproduction; null if none was requested or found. */
   readonly scenario: ScenarioInput | null;
 };
 
-/** Runs seeds of a row and tells every promise that is broken. `shrinks`: each with its smallest scenario. */
+/** Runs a range of seeds for one row and returns the violations, minimised if `shrinks` is set. */
 export function soakBatch(row: PromiseRow, { from, to }: Seeds, shrinks: boolean): readonly Broken[] {
   const broken: Broken[] = [];
   for (let seed = from; seed <= to; seed += 1) {

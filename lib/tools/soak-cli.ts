@@ -7,9 +7,8 @@ import { readSoakArgs, type SoakArgs, usage } from "./soak-args";
 import type { Broken } from "./soak-batch";
 import { type Batch, runBatches } from "./soak-pool";
 
-/** How often the pace is printed, in ms. */
 const paceMs = 10_000;
-/** Seeds that a core is handed at once: a second of work at most. */
+/** Seeds per batch: at most about a second of work. */
 const batchSeeds = 10;
 
 async function main(argv: readonly string[]): Promise<number> {
@@ -56,7 +55,7 @@ async function soak(args: SoakArgs): Promise<number> {
   return violations === 0 ? 0 : 1;
 }
 
-/** Every row has its first seeds before any has its next, so that a soak that is cut short has seen them all. */
+/** Interleaves the rows so that a soak stopped early has still covered all of them. */
 function* batchesOf({ rows, seeds, folder }: SoakArgs): Generator<Batch, undefined> {
   for (let from = seeds.from; from <= seeds.to; from += batchSeeds) {
     const part = { from, to: Math.min(seeds.to, from + batchSeeds - 1) };
@@ -65,7 +64,7 @@ function* batchesOf({ rows, seeds, folder }: SoakArgs): Generator<Batch, undefin
   return undefined;
 }
 
-/** Says what broke, the command that shows it again, and where the smallest scenario of it is kept. */
+/** Prints a violation with commands to reproduce it, and saves its minimal scenario if there is one. */
 function report({ row, seed, property, what, scenario }: Broken, folder: string | null): void {
   const replay = `npm run sim:soak -- --row '${row}' --seed ${seed}`;
   if (folder === null || scenario === null) {

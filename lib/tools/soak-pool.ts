@@ -4,7 +4,7 @@ import { build } from "esbuild";
 import type { Seeds } from "./command-line";
 import type { Broken } from "./soak-batch";
 
-/** Seeds of one row for one core: `row` is its place in the table. */
+/** A unit of work for one worker. `row` indexes `guaranteeRows`. */
 export type Batch = { readonly row: number; readonly seeds: Seeds; readonly shrinks: boolean };
 
 /**
@@ -13,7 +13,7 @@ export type Batch = { readonly row: number; readonly seeds: Seeds; readonly shri
  */
 const youngMb = 64;
 
-/** Runs batches on so many cores, each as soon as one is free, until there is no `next`. `done` hears of each. */
+/** Runs batches on a pool of worker threads until `next` returns null. Calls `done` after each. */
 export async function runBatches(
   cores: number,
   next: () => Batch | null,
@@ -23,7 +23,10 @@ export async function runBatches(
   await Promise.all(Array.from({ length: cores }, () => runOn(startWorker(code), next, done)));
 }
 
-/** A thread cannot start from TypeScript. Bundled, it starts in a moment, and runs a quarter faster than through tsx. */
+/**
+ * Bundles the worker, which cannot load TypeScript. The bundle starts quickly and runs a quarter faster than under
+ * tsx.
+ */
 async function workerCode(): Promise<string> {
   const entry = join(import.meta.dirname, "soak-worker.ts");
   const options = { bundle: true, platform: "node", format: "cjs", write: false } as const;

@@ -4,7 +4,7 @@ import { promiseRows } from "./promises";
 import { soakBatch } from "./soak-batch";
 import type { Batch } from "./soak-pool";
 
-/** One core of a soak: it is handed a batch, tells what broke in it, and is handed the next. */
+/** Soak worker thread: runs each batch it receives and posts back the violations. */
 parentPort?.on("message", ({ row, seeds, shrinks }: Batch) => {
   parentPort?.postMessage(soakBatch(must(promiseRows[row], "a row of the table"), seeds, shrinks));
 });

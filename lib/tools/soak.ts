@@ -12,14 +12,14 @@ import {
 } from "./invariants";
 import { type Swarm, swarmScenario } from "./swarm/swarm";
 
-/** One seed of a swarm, run and judged. */
+/** A completed run and its violations. */
 export type Judged = {
   readonly scenario: ScenarioInput;
   readonly run: Run;
   readonly violations: readonly Violation[];
 };
 
-/** Runs a scenario with no more evidence than the properties need, and judges it. */
+/** Runs a scenario, recording only what the properties need, and checks them. */
 export function judgeScenario(
   scenario: ScenarioInput,
   properties: readonly Property[],
@@ -28,11 +28,11 @@ export function judgeScenario(
   const checks = properties.filter(isCheck);
   const digests = properties.includes("strong-convergence");
   const run = runPlan(planFor(scenario), { detail: "outline", checks, machines, digests });
-  // Whatever a cluster promises, the rules of its machines hold.
+  // The state machines' own invariants ("rules") are checked for every cluster type.
   return { scenario, run, violations: violationsOf(run, ["rules", ...properties]) };
 }
 
-/** Runs one seed of a swarm and judges it; with `machines`, a pod that is not the product's. */
+/** Runs and checks one seed of a swarm. `machines` substitutes the implementations, as in mutation tests. */
 export function judgeSeed(
   swarm: Swarm,
   seed: number,
@@ -42,7 +42,7 @@ export function judgeSeed(
   return judgeScenario(swarmScenario(swarm, seed), properties, machines);
 }
 
-/** The swarm in which a row's promise is to be found broken. */
+/** A row's swarm with the overrides for an expected violation. */
 export function violableSwarm(
   { swarm }: PromiseRow,
   { cluster, faults }: Pick<Violable, "cluster" | "faults">,

@@ -32,7 +32,7 @@ function main(argv: readonly string[]): number {
   }
   const option = argv.find((name) => name.startsWith("--"));
   if (option !== undefined || argv.length === 0) return complain("command line: expected FILE… or --help");
-  // Everything is read before anything is judged, so that bad input leaves nothing on stdout.
+  // Parse every file before checking any, so that invalid input leaves stdout empty.
   const opened: Opened[] = [];
   for (const file of argv) {
     const subjects = open(file);

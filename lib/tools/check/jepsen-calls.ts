@@ -3,10 +3,10 @@ import type { Json } from "../../kernel/json";
 import { err, ok, type Result } from "../../kernel/result";
 import type { Placed } from "../reading/edn";
 
-/** An operation of a Jepsen history: a call with its answer. */
+/** An operation in a Jepsen history: an invocation paired with its completion. */
 export type JepsenCall = ForeignOp & {
   readonly place: string;
-  /** A read that was made when everything had calmed down, as Maelstrom marks it. */
+  /** Maelstrom's `:final?` flag, set on reads made after the cluster has recovered. */
   readonly isFinal: boolean;
 };
 
@@ -24,13 +24,12 @@ type Event = {
 
 const shape = "expected maps with :process, :type, :f and :value, as in Jepsen's history.edn";
 const types = new Set(["invoke", "ok", "fail", "info"]);
-/** Maelstrom's broadcast is a set that is told of its elements. */
+/** Maelstrom's broadcast workload is checked as a set. */
 const otherNames: Readonly<Record<string, string>> = { broadcast: "add" };
 
 /**
- * The calls of all clients, in the order of the file, which stands for their times. The nemesis is no
- * client, nor is a process that neither calls nor answers. Without `:process` one client did everything. `:index` names an
- * operation, or else its line.
+ * Extracts client operations, using file order as time. Skips the nemesis and any process that neither invokes nor
+ * completes operations. A history without `:process` has a single client.
  */
 export function jepsenCalls(placed: readonly Placed[]): Result<readonly JepsenCall[], string> {
   const events: Event[] = [];
@@ -52,7 +51,7 @@ export function jepsenCalls(placed: readonly Placed[]): Result<readonly JepsenCa
 
 type Name = { readonly id: string; readonly place: string };
 
-/** Files name an event by its `:index`, else it goes by its line, or by its number where several share a line. */
+/** Identifies events by `:index` if unique, else by line number, else by position. */
 function namesOf(events: readonly Event[]): (event: Event) => Name {
   const isUnique = (of: (event: Event) => Json | undefined) => new Set(events.map(of)).size === events.length;
   if (isUnique(({ index }) => index) && events.every(({ index }) => typeof index === "number"))
@@ -67,7 +66,7 @@ function isResults(value: Json): boolean {
   return field(value, "valid?") !== undefined;
 }
 
-/** Histories are written in EDN, and in JSON without the colons of keywords. */
+/** Reads a field by EDN keyword (`:name`) or JSON key (`name`). */
 function field(value: Json, name: string): Json | undefined {
   if (typeof value !== "object" || value === null || Array.isArray(value)) return undefined;
   const map = value as Readonly<Record<string, Json>>;
@@ -77,7 +76,7 @@ function field(value: Json, name: string): Json | undefined {
 function eventOf(value: Json, line: number, entry: number): Event | null {
   const [type, f] = [plain(field(value, "type")), field(value, "f")];
   const given = field(value, "value");
-  // Elle's examples leave out :f, since all they have is transactions.
+  // Elle's examples omit :f because every operation is a transaction.
   if (!types.has(type) || (f === undefined && !Array.isArray(given))) return null;
   return {
     process: plain(field(value, "process")),
@@ -96,7 +95,10 @@ function plain(name: Json | undefined): string {
   return String(name ?? "").replace(/^:/, "");
 }
 
-/** A history may hold answers only: each call is then placed right after the client's previous answer. */
+/**
+ * Pairs invocations with completions. In a history of completions only, each invocation is placed just after the
+ * client's previous completion.
+ */
 function paired(
   events: readonly Event[],
   hasCalls: boolean,
@@ -145,7 +147,7 @@ type Known = {
 function callOf(call: Event, end: Event, { name, call: calledAt, ret, isKeyed }: Known): JepsenCall {
   const given = parts(call, isKeyed);
   const answer = parts(end, isKeyed);
-  // A dequeue that fails because the queue is empty is an answer.
+  // A dequeue that fails on an empty queue is a valid observation.
   const isEmpty = call.f === "dequeue" && /empty|exhausted/.test(JSON.stringify(end.error ?? ""));
   const status = isEmpty ? "ok" : (end.type as ForeignOp["status"]);
   return {
@@ -163,8 +165,8 @@ function callOf(call: Event, end: Event, { name, call: calledAt, ret, isKeyed }:
 }
 
 /**
- * `jepsen.independent` puts the key in front: `[key value]`, and `[key [from to]]` for a compare-and-set, which some
- * write flat. Keys are there when every value has that shape; a read without a key is called with nothing.
+ * Detects `jepsen.independent` values: `[key value]`, or for compare-and-set `[key [from to]]` or `[key from to]`.
+ * Every value must have that shape, except read invocations with no value.
  */
 function areKeyed(events: readonly Event[]): boolean {
   const told = events.filter(

@@ -13,10 +13,10 @@ import { type CheckedFor, findingLine, type Subject, searchBudget, seenOp } from
 
 type Calls = readonly JepsenCall[];
 
-/** A workload that can be judged: what its operations are called, and what is asked of it. */
+/** A supported workload: its operation names and its checks. */
 type Workload = {
   readonly model: string;
-  /** True where these operations are of this workload; their names are its own already. */
+  /** Whether the values match this workload. Called only after the operation names have matched. */
   readonly fits: (calls: Calls) => boolean;
   readonly names: readonly string[];
   readonly checks: Readonly<Partial<Record<CheckedFor, (calls: Calls) => Finding>>>;
@@ -38,7 +38,7 @@ const workloads: readonly Workload[] = [
   {
     model: "versioned-register",
     names: ["read", "write", "cas"],
-    // Nobody knows the version when they call.
+    // The version is always nil at invocation.
     fits: (calls) =>
       calls.every(
         ({ f, in: given }) =>
@@ -52,8 +52,8 @@ const workloads: readonly Workload[] = [
   {
     model: "cas-register",
     names: ["read", "write", "cas"],
-    // A register answers with what was written to it: where nobody writes collections, it is another object. Only
-    // this lab's may hold several values side by side.
+    // A register returns only what was written, so collections in reads but not in writes indicate another data type.
+    // The exception is Faultline's siblings.
     fits: (calls) =>
       calls.every(({ f, in: given }) => f !== "cas" || Array.isArray(given)) &&
       (answers(calls, "read").every((value) => !isCollection(value) || valuesIn(value) !== null) ||
@@ -78,7 +78,7 @@ const workloads: readonly Workload[] = [
     model: "counter",
     names: ["add", "read"],
     fits: (calls) => calls.some(({ f }) => f === "add") && readsScalars(calls),
-    // Maelstrom marks the final reads of an eventually consistent counter: only those are judged.
+    // Maelstrom marks the final reads of an eventually consistent counter; other reads are not checked.
     checks: {
       counter: (ops) =>
         checkCounter(ops.some(isFinal) ? ops.filter((op) => op.f === "add" || isFinal(op)) : ops),
@@ -93,7 +93,7 @@ const workloads: readonly Workload[] = [
   {
     model: "key-value",
     names: ["read", "write", "cas", "add", "remove", "patch", "insert", "erase", "reserve"],
-    // A key of this lab, as it exports it: it has a name, and more is done to it than to a register.
+    // Faultline's own export: named keys with operations beyond those of a register.
     fits: (calls) =>
       calls.some(({ f }) => !["read", "write", "cas"].includes(f)) &&
       calls.every(
@@ -106,7 +106,7 @@ const workloads: readonly Workload[] = [
   },
 ];
 
-/** Transactions are known by their values, whatever `:f` says. */
+/** Transactions are detected by the shape of their values, regardless of `:f`. */
 const transactions = (model: string): Workload => ({
   model,
   names: [],
@@ -114,7 +114,7 @@ const transactions = (model: string): Workload => ({
   checks: { serializable: (ops) => checkSerializable(ops, searchBudget * 30) },
 });
 
-/** Workloads of Jepsen and Maelstrom that are not judged, by an operation that only they have. */
+/** Unsupported Jepsen and Maelstrom workloads, keyed by an operation that identifies each. */
 const unjudgedNames: Readonly<Record<string, string>> = {
   transfer: "bank",
   generate: "unique-ids",
@@ -147,7 +147,7 @@ function checkRegister(ops: Calls): Finding {
   return best ?? findings.find(({ verdict }) => verdict === "unknown") ?? (findings.at(-1) as Finding);
 }
 
-/** A Jepsen history, asked what its workload is about; an error is what was expected. */
+/** Detects the workload of each key in a Jepsen history and selects its checks. Errors are user-facing. */
 export function jepsenSubject(placed: readonly Placed[]): Result<Subject, string> {
   const calls = jepsenCalls(placed);
   if (!calls.ok) return calls;

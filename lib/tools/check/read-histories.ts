@@ -14,16 +14,15 @@ import { litmusSchema, litmusSubjects, oracleSchema, oracleSubject } from "./reg
 import { foreignSchema, foreignSubject, type Line, type Subject, searchBudget, seenWords } from "./subject";
 
 const recordedHeaderSchema = z.extend(traceHeaderSchema, { config: clusterSchema });
-/** A recording whose cluster is known. */
+/** A recording with a validated cluster configuration. */
 export type RecordedPod = Recording & { readonly header: z.infer<typeof recordedHeaderSchema> };
 
-/** The histories of a file, and the line of a last operation that was cut off, which they are without. */
+/** A file's histories. `cutLine` is the number of a truncated last line, which is skipped. */
 type Histories = { readonly subjects: readonly Subject[]; readonly cutLine: number | null };
 
 /**
- * The histories in a text, by what it is: JSON (a report, a linearizability history, a collection of cases, a
- * Jepsen history), JSON lines (a trace, reports, or small histories) or EDN (Jepsen). An error says where something
- * else was expected.
+ * Detects the format and parses the histories: JSON (a report, a linearizability history, litmus cases or a Jepsen
+ * history), JSON Lines (a trace, reports or oracle histories) or EDN (Jepsen). Errors include the location.
  */
 export function readHistories(text: string): Result<Histories, string> {
   const document = readDocument(text);
@@ -50,7 +49,7 @@ function one(subject: Result<Subject, string>): Result<readonly Subject[], strin
   return subject.ok ? ok([subject.value]) : subject;
 }
 
-/** Other tools write Jepsen's histories as JSON. */
+/** Detects a Jepsen event encoded as JSON. */
 function isJepsen(value: unknown): boolean {
   return has(value, "type") && (has(value, "process") || has(value, "f"));
 }
@@ -59,14 +58,14 @@ function placed(values: readonly unknown[], numbers: readonly number[]): readonl
   return values.map((value, i) => ({ value: value as Placed["value"], line: numbers[i] ?? 0 }));
 }
 
-/** The lines of a trace, which a tool may have put into one array; null where it is something else. */
+/** The records of a trace, given as JSON Lines or one array; null if the document is not a trace. */
 export function traceIn(document: Document): readonly unknown[] | null {
   if (document.is === "edn") return null;
   const values = document.is === "lines" ? document.values : [document.value];
   return isTrace(values[0]) ? values : null;
 }
 
-/** True for the header of a trace, whose `v` is a version as text. Small histories have their verdicts there. */
+/** Detects a trace header by its version string `v`. Oracle histories use `v` for their verdicts. */
 function isTrace(value: unknown): boolean {
   return has(value, "v") && typeof value.v === "string";
 }
@@ -111,7 +110,7 @@ function readTrace(lines: readonly unknown[]): Result<readonly Subject[], string
   return read.ok ? ok([traceSubject(inCausalOrder(read.value.events), read.value.header.config)]) : read;
 }
 
-/** A trace, line by line; an error is the JSON path and what was expected there. */
+/** Validates a trace's header and events. Errors include the JSON path. */
 export function readRecording([first, ...rest]: readonly unknown[]): Result<RecordedPod, string> {
   const header = recordedHeaderSchema.safeParse(first);
   if (!header.success) return err(complaint(header.error, "$[0]"));
@@ -135,7 +134,7 @@ function complaint({ issues }: z.core.$ZodError, path: string): string {
   );
 }
 
-/** What of a report its checks can be computed from again. */
+/** The fields of a report that are needed to rerun its checks. */
 export const recordedReportSchema = z.extend(
   z.pick(reportSchema, { ops: true, config: true, final: true, roles: true, incidents: true }),
   { scenario: z.string() },
@@ -143,11 +142,11 @@ export const recordedReportSchema = z.extend(
 
 type Recorded = z.infer<typeof recordedReportSchema>;
 
-/** What a report cannot answer, and why. */
+/** Explanations for checks that need data missing from the format. */
 const beyondAReport = "A report does not record which writes conflicted. Check the trace instead.";
 const beyondATrace = "A trace does not include the final state of the sites. Check the report instead.";
 
-/** A report: what clients saw, and what the sites ended with. */
+/** A report provides client operations and the sites' final state. */
 function reportSubject({ ops, config, final, roles, incidents }: Recorded): Subject {
   const run: Checked = {
     events: [],
@@ -165,7 +164,7 @@ function reportSubject({ ops, config, final, roles, incidents }: Recorded): Subj
   return labSubject(run, ops, silent);
 }
 
-/** A trace: what clients saw, and the order in which the sites put their writes. */
+/** A trace provides client operations and each site's write order. */
 function traceSubject(events: readonly TraceEvent[], config: z.infer<typeof clusterSchema>): Subject {
   const run: Checked = { events, sites: [], config, authority: null, isProvisional: true };
   const silent = new Map<CheckName, string>([

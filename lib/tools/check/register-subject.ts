@@ -9,7 +9,7 @@ import { noOrder } from "../../history/checks/version-order";
 import type { CheckName } from "../../protocol/report";
 import { findingLine, type Subject, searchBudget, seenWords } from "./subject";
 
-/** One case of `litmus.json`; without times the place in the session is all that is known. */
+/** The format of `litmus.json`. Without timestamps, only the order within each session is known. */
 export const litmusSchema = z.object({
   cases: z.array(
     z.object({
@@ -92,14 +92,14 @@ export function oracleSubject({ n, ops }: z.infer<typeof oracleSchema>): Subject
   return registerSubject(String(n), true, registers);
 }
 
-/** A history of registers with unique version ids, asked everything that clients alone can show. */
+/** Builds every client-observable consistency check for a register history with unique version ids. */
 function registerSubject(name: string, hasTimes: boolean, registers: readonly Register[]): Subject {
   const ops = registers.map(checkOp).sort((a, b) => a.call - b.call);
   const history: History = { ops, failed: new Set() };
   const linearizable = () => checkLinearizable(history, searchBudget);
   /**
-   * Without recorded times the order between sessions is made up, so the linearizability verdict must not decide
-   * about sequential consistency.
+   * Without timestamps the order between sessions is synthetic, so the linearizability verdict must not be used to
+   * decide sequential consistency.
    */
   const sequential = () => {
     const found = linearizable();
@@ -129,7 +129,7 @@ function registerSubject(name: string, hasTimes: boolean, registers: readonly Re
   };
 }
 
-/** A write goes by its version id, which is what reads name. */
+/** A write is identified by its version id, which reads refer to. */
 function checkOp({ session, f, key, wid, call, ret, id }: Register): CheckOp {
   const isRead = f === "r";
   return {

@@ -6,10 +6,10 @@ import { transactionWords } from "../../history/checks/serializable/transaction"
 import { canonicalJson, type Json } from "../../kernel/json";
 import type { CheckName, VerdictName } from "../../protocol/report";
 
-/** What a recorded history is asked: what runs of the lab are, or what the checkers of Jepsen and Elle ask. */
+/** The lab's own checks, plus those modelled on Jepsen's and Elle's checkers. */
 export type CheckedFor = CheckName | "serializable" | "set-full" | "counter" | "queue" | "total-queue";
 
-/** One line of the answer, apart from where it came from and how long it took. */
+/** The result of one check. The command line adds the file name and duration. */
 export type Line = {
   readonly model: string;
   readonly check: CheckedFor;
@@ -22,33 +22,33 @@ export type Line = {
 /** An operation as its client saw it. */
 type SeenOp = {
   readonly id: string;
-  /** Null where a history does not say whose it was. */
+  /** Null if the history does not record sessions. */
   readonly session: string | null;
   readonly key: string;
-  /** What was asked and answered, in a few words. */
+  /** Short label, e.g. "reads x 1". */
   readonly words: string;
-  /** It did not happen. */
+  /** The operation definitely failed and had no effect. */
   readonly isRefused: boolean;
   readonly call: number;
-  /** Infinite where nobody knows how it ended. */
+  /** Completion time; Infinity if the outcome is unknown. */
   readonly ret: number;
 };
 
-/** One history of a file, with the questions it can be asked; each is answered when it is called. */
+/** A history to be checked. Each of `questions` runs one check when called. */
 export type Subject = {
-  /** Its name in a file that holds several; null where the file is the history. */
+  /** The history's name if the file has several, otherwise null. */
   readonly history: string | null;
   readonly ops: readonly SeenOp[];
   readonly questions: readonly (() => Line)[];
 };
 
-/** Steps one search may take on the command line: some seconds. */
+/** Maximum steps per search, which amounts to a few seconds. */
 export const searchBudget = 3_000_000;
 
 const reads: ReadonlySet<string> = new Set(["get", "read", "r"]);
 const writes: ReadonlySet<string> = new Set(["put", "write", "w"]);
 
-/** An operation in a few words, whatever its history calls it. */
+/** A short label for an operation, normalising the formats' different names for reads and writes. */
 export function seenWords(f: string, key: string, given: Json, answer: Json): string {
   const verb = reads.has(f) ? "reads" : writes.has(f) ? "writes" : f;
   const value = reads.has(f) ? answer : given;
@@ -58,7 +58,7 @@ export function seenWords(f: string, key: string, given: Json, answer: Json): st
 }
 
 const json = z.json();
-/** The one format of the linearizability histories: times are numbers, null is never. */
+/** The JSON format for external linearizability histories. A null `ret` means the operation never completed. */
 export const foreignSchema = z.object({
   model: z.enum(foreignModels),
   initial: json,
@@ -90,7 +90,7 @@ export const foreignSchema = z.object({
     .check(z.minLength(1, "expected at least one operation")),
 });
 
-/** One history of another object, which can be asked one thing. */
+/** Wraps an external history, which is checked only for linearizability. */
 export function foreignSubject(history: z.infer<typeof foreignSchema>): Subject {
   return {
     history: null,
@@ -99,7 +99,7 @@ export function foreignSubject(history: z.infer<typeof foreignSchema>): Subject 
   };
 }
 
-/** Such histories rarely name the session of an operation. */
+/** External histories rarely record sessions, so `session` is null. */
 export function seenOp({ id, key, f, in: given, out, call, ret, status }: ForeignOp): SeenOp {
   return {
     id,
@@ -118,27 +118,27 @@ export function findingLine(model: string, check: CheckedFor, finding: Finding):
   return { model, check, verdict, witness, text, steps };
 }
 
-/** An operation on a sheet on which time runs along the columns. */
+/** An operation in the witness diagram, where columns represent time. */
 type Bar = Pick<SeenOp, "id" | "words"> & {
-  /** False for what only went on beside the proof. */
+  /** True for witness operations, false for those shown as context. */
   readonly isProof: boolean;
-  /** The first column that it takes, and the one after its last. */
+  /** Column range: `from` is inclusive and `to` exclusive. */
   readonly from: number;
   readonly to: number;
 };
 
-/** Each row holds operations of one client that do not overlap; concurrent ones have rows of their own. */
+/** Diagram of a violation. Each row holds non-overlapping operations of one client. */
 export type Proof = {
   readonly columns: number;
   readonly rows: readonly { readonly session: string | null; readonly bars: readonly Bar[] }[];
 };
 
-/** More than this nobody reads. */
+/** Limits context operations to keep the diagram readable. */
 const barsMost = 14;
 
 /**
- * The operations that show a violation, with those on the same keys that went on meanwhile. A column begins wherever
- * one begins or ends: what came before what is all that counts.
+ * Lays out the witness of a violation with other operations on the same keys. Only order matters, so each invocation
+ * or completion time starts a column.
  */
 export function proofOf(ops: readonly SeenOp[], witness: readonly string[]): Proof | null {
   const named = new Set(witness);
@@ -166,7 +166,7 @@ export function proofOf(ops: readonly SeenOp[], witness: readonly string[]): Pro
   return { columns: times.length - 1, rows: rows.map(({ session, bars }) => ({ session, bars })) };
 }
 
-/** What else was done to the same keys: all of a short history, else what went on between the first and the last. */
+/** Other operations on the witness's keys: all of them if they fit, otherwise those in its time span. */
 function besides(ops: readonly SeenOp[], proof: readonly SeenOp[]): readonly SeenOp[] {
   const own = new Set(proof.map(({ id }) => id));
   const keys = new Set(proof.map(({ key }) => key));

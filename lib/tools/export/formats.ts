@@ -7,15 +7,15 @@ import type { ReportOp } from "../../protocol/report";
 import type { TraceEvent, TraceHeader } from "../../protocol/trace";
 import type { FormatName } from "./names";
 
-/** Everything that was written down of one pod. */
+/** The complete trace of one pod. */
 export type Recording = { readonly header: TraceHeader; readonly events: readonly TraceEvent[] };
 
-/** As the lab's own tools read it: the header, then an event a line. */
+/** The native trace format: the header, then one event per line. */
 export function jsonLinesOf({ header, events }: Recording): string {
   return [header, ...events].map((line) => `${JSON.stringify(line)}\n`).join("");
 }
 
-/** Writes a recording for whichever tool comes next. */
+/** The serialiser for each export format. */
 export const writers: Readonly<Record<FormatName, (recording: Recording) => string>> = {
   trace: jsonLinesOf,
   csv: operationsCsv,
@@ -24,7 +24,7 @@ export const writers: Readonly<Record<FormatName, (recording: Recording) => stri
   perfetto: perfettoOf,
 };
 
-/** Names of operations that Jepsen's workloads share; any other keeps its own. */
+/** Jepsen's names for the lab's operations; others keep their own. */
 const names: Readonly<Record<string, string>> = {
   get: "read",
   put: "write",
@@ -35,9 +35,9 @@ const names: Readonly<Record<string, string>> = {
 type Line = { readonly atMs: number; readonly isEnd: boolean; readonly fields: string };
 
 /**
- * To `jepsen.independent` a value has a key where it is a map entry. EDN has none: as `[k v]` it comes back as a
- * vector, no key is found, and every history passes. With this tag Clojure's own reader makes the entry, and a reader
- * that does not know it stops.
+ * `jepsen.independent` recognises keyed values only as map entries, which EDN lacks. A plain `[k v]` is read as a
+ * vector, so no key is found and every history passes. With this tag Clojure's reader builds a map entry, and a
+ * reader that does not know the tag fails.
  */
 const entry = "#clojure.lang.MapEntry";
 
@@ -46,8 +46,8 @@ const howToRead = `; In Clojure, for Jepsen's checkers: (jepsen.history/history 
 `;
 
 /**
- * A Jepsen history: a map a line. A Jepsen process has one operation open at a time, and ends after an unknown
- * outcome. Sessions of the lab need not do either, so each operation is given a process that is free.
+ * Exports a Jepsen history, one EDN map per line. Unlike a lab session, a Jepsen process has at most one pending
+ * operation and retires after an unknown outcome, so each operation is assigned to an idle process.
  */
 export function jepsenOf({ events }: Recording): string {
   const processes = createProcesses();
@@ -146,7 +146,7 @@ function text(value: Json): string | number | null {
     : JSON.stringify(value);
 }
 
-/** Rows of a site in the viewer. */
+/** Thread ids, which Perfetto shows as tracks under each site. */
 const threads = { role: 1, events: 2 } as const;
 const marked: ReadonlySet<string> = new Set(["fault", "detect", "discard", "drop", "view", "note"]);
 
@@ -163,7 +163,7 @@ export function perfettoOf({ events }: Recording): string {
     ...rolesOf(events, endMs).map((slice) => ({ ...slice, pid: pidOf(slice.site) })),
     ...operationsOf(events).flatMap((op) => {
       const node = op.site === "route" ? "edge" : op.site;
-      // The outcome is part of the name: it is what a reader looks for.
+      // Include the outcome in the name so that it is visible and searchable.
       const common = {
         name: `${op.f} ${op.key} ${op.status}`,
         cat: "operation",
@@ -209,13 +209,13 @@ function rolesOf(events: readonly TraceEvent[], endMs: number) {
 
 const micro = (ms: number) => Math.round(ms * 1000);
 
-/** How the two lines of an event are read. */
+/** The regular expression with which ShiViz parses each two-line event. */
 const pattern = "(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)";
 
 /**
- * A log for ShiViz, which opens it with no settings: in a file it takes the first line for the pattern of an event
- * and the second for what parts several runs, here nothing. It refuses a clock that counts an event which the log does not have, as when a tab was
- * closed before it had sent its last ones: so events are numbered anew, by what there is.
+ * Exports a log that ShiViz opens without configuration: line 1 is the event pattern and line 2 the (empty) execution
+ * delimiter. ShiViz rejects vector clocks that refer to missing events, as when a tab closes before uploading its
+ * last ones, so events are renumbered consecutively.
  */
 export function shivizOf({ events }: Recording): string {
   const numbers = new Map<string, number[]>();
@@ -237,7 +237,7 @@ function clockOf({ site, e, vc }: TraceEvent, place: (site: string, e: number) =
   return JSON.stringify(Object.fromEntries(seen.filter(([, count]) => count > 0)));
 }
 
-/** How many of the rising numbers are at most `most`. */
+/** Counts the values <= `max` in a sorted array, by binary search. */
 function upTo(numbers: readonly number[], most: number): number {
   let [low, high] = [0, numbers.length];
   while (low < high) {
@@ -248,7 +248,7 @@ function upTo(numbers: readonly number[], most: number): number {
   return low;
 }
 
-/** What happened, on one line: for tools that show an event as a label. */
+/** A one-line label for an event. */
 function eventWords(event: TraceEvent): string {
   return wordsOf(event).replace(/\s+/g, " ").trim();
 }

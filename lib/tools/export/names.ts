@@ -1,11 +1,11 @@
 type Format = {
   readonly name: string;
-  /** What the file is good for, in a few words. */
+  /** Short user-facing description of the format's purpose. */
   readonly use: string;
   readonly ending: string;
 };
 
-/** Every way to take a recording away. */
+/** Export formats for a recording. `ending` is the file extension. */
 export const formats = {
   trace: { name: "Trace", use: "to open in Replay", ending: "jsonl" },
   csv: { name: "CSV", use: "operations, for a spreadsheet", ending: "csv" },

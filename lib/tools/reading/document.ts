@@ -3,7 +3,7 @@ import { err, ok, type Result } from "../../kernel/result";
 import { type EdnFile, readEdn } from "./edn";
 import { isCutOff, lineAt, linesOfMembers, parseJson } from "./json";
 
-/** What a file is written in, and what it says. */
+/** A parsed file, tagged by its structure. */
 export type Document =
   | { readonly is: "value"; readonly value: unknown }
   /** JSON lines, or the members of an array. */
@@ -12,21 +12,21 @@ export type Document =
       readonly values: readonly unknown[];
       /** The line of each value, where it is known. */
       readonly numbers: readonly number[];
-      /** The number of a last line that was cut off, and is left out. */
+      /** The number of a truncated last line, which is skipped. */
       readonly cutLine: number | null;
     }
   | ({ readonly is: "edn" } & EdnFile);
 
 /**
- * JSON has a quote or a bracket after its first brace; a map of EDN has a keyword there, YAML a bare name. Comments of
- * JavaScript stand in nothing but JSON, which then says that it has none.
+ * Distinguishes JSON by what follows the opening bracket: EDN has a keyword there and YAML a bare key. Text that
+ * starts with a JavaScript comment also counts, so that it gets a JSON error.
  */
 const looksLikeJson = /^\s*(?:\/[/*]|\{\s*["}]|\[\s*[[\]{"\d-])/;
-/** What Jepsen writes beside a history: the same for people. */
+/** Matches the human-readable log that Jepsen writes next to history.edn. */
 const looksLikeJepsenLog = /\s:(?:invoke|ok|fail|info)\s+:\w/;
 const looksLikeEdn = /^[\s,]*(?:;|[[(]*[\s,]*(?:\{\s*:|#[\w.:]*[{_(]))/;
 
-/** Reads a text by what it is: JSON, JSON lines, EDN or YAML. An error names the line. */
+/** Detects and parses JSON, JSON Lines, EDN or YAML. Errors include the line number. */
 export function readDocument(text: string): Result<Document, string> {
   if (looksLikeEdn.test(text)) {
     const edn = readEdn(text);
@@ -41,12 +41,12 @@ export function readDocument(text: string): Result<Document, string> {
   return whole.ok ? asValue(whole, () => linesOfMembers(text)) : (readLines(text) ?? whole);
 }
 
-/** The line in which a file was cut off, if it was. */
+/** The line at which the file is truncated, or null. */
 export function cutLineOf(document: Document): number | null {
   return document.is === "value" ? null : document.cutLine;
 }
 
-/** Reads one value from JSON or YAML, of which JSON is a part. */
+/** Parses a single JSON or YAML value. */
 export function readValueOf(text: string, isJson: boolean): Result<unknown, string> {
   return isJson ? parseJson(text) : readYaml(text);
 }
@@ -64,7 +64,7 @@ function asValue(
   );
 }
 
-/** Null where the first line is no JSON of its own. */
+/** Parses JSON Lines. Null if the first line is not a complete JSON value. */
 function readLines(text: string): Result<Document, string> | null {
   const lines = text.split("\n").flatMap((line, i) => (line.trim() === "" ? [] : [{ line, number: i + 1 }]));
   const numbers = lines.map(({ number }) => number);
@@ -83,20 +83,17 @@ function readLines(text: string): Result<Document, string> | null {
   return ok({ is: "lines", values, numbers, cutLine: null });
 }
 
-/**
- * The longest YAML that is read, in characters: two seconds' work. Longer files are written by programs, which write
- * JSON.
- */
+/** Maximum YAML length, which takes about two seconds to parse. Larger files are generated and can use JSON. */
 const largestYaml = 2_000_000;
-/** Limits of a YAML file with its aliases expanded: a few lines of nested aliases can stand for billions of values. */
+/** Limits after alias expansion, guarding against a "billion laughs" document. */
 const partsAtMost = 1_000_000;
 const deepest = 64;
 
-/** Text copied from a web page may have other spaces, which nobody can see: here before a name, and after it. */
+/** Matches a key with non-breaking spaces around it, as in text copied from a web page. */
 const besideNames = /^[ \u00a0]*(?:-[ \u00a0]+)?[\w-]+:\u00a0/gm;
 const plainSpaces = (text: string) => text.replaceAll("\u00a0", " ");
 
-/** Reads YAML, of which JSON is a part; an error names the line. */
+/** Parses YAML, a superset of JSON. Errors include the line number. */
 export function readYaml(text: string): Result<unknown, string> {
   const parsed = parseYaml(text);
   return parsed.ok ? ok(parsed.value.value) : parsed;
@@ -108,8 +105,7 @@ export function parseYaml(
 ): Result<{ readonly document: YamlDocument; readonly value: unknown }, string> {
   const text = given.replace(besideNames, plainSpaces);
   if (text.length > largestYaml) return err(`expected at most ${largestYaml / 1e6} MB of YAML, or JSON`);
-  // The library compares every key of a map with every other one, which is quadratic: `nameTwice`
-  // finds duplicates instead.
+  // The library's duplicate-key check is quadratic, so `findDuplicateKey` replaces it.
   const document = parseDocument(text, { prettyErrors: false, uniqueKeys: false });
   const [fault] = document.errors;
   if (fault !== undefined) {
@@ -152,7 +148,7 @@ function nameTwice(
   return found;
 }
 
-/** An alias may refer to a value that contains it: the limit on depth ends that recursion. */
+/** The depth limit also stops the recursion on cyclic aliases. */
 function isWithin(value: unknown): boolean {
   let parts = 0;
   function isSmall(part: unknown, depth: number): boolean {

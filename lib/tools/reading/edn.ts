@@ -5,28 +5,28 @@ import { lineAt } from "./json";
 /** A value and the line on which it begins. */
 export type Placed = { readonly value: Json; readonly line: number };
 
-/** What stands in a file of EDN, one value after the other or all of them in one vector or list. */
+/** The top-level values of an EDN file, whether bare or wrapped in one vector or list. */
 export type EdnFile = {
   readonly values: readonly Placed[];
-  /** The line of a last value that was cut off, and is left out. */
+  /** The line of a truncated last value, which is skipped. */
   readonly cutLine: number | null;
 };
 
 const deepest = 64;
 const closing: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}", "#{": "}" };
-/** Keywords, symbols, numbers and characters; also what announces a set, a tag or a value to be ignored. */
+/** Matches a keyword, symbol, number, character or tag, or the start of a map, set or discard (`#_`). */
 const atom = /#?\{|#_|\\(?:[a-zA-Z0-9]+|.)|[^\s,;()[\]{}"]+/sy;
 
 /**
- * Reads EDN as JSON: keywords and symbols are text, `:read` with its colon; sets and lists are arrays; a tag
- * is dropped, and so is what is to be ignored. Whole numbers that JavaScript would round stay text.
+ * Parses EDN into JSON values. Keywords (with their colon) and symbols become strings; sets and lists become arrays;
+ * tags and discarded forms are dropped. Integers outside the safe range stay strings.
  */
 export function readEdn(text: string): Result<EdnFile, string> {
   const values: Placed[] = [];
   let [at, line, counted] = [0, 1, 0];
   for (;;) {
     at = afterBlank(text, at);
-    // Around the values stands a vector, a list or nothing.
+    // Skip the brackets of an optional outer vector or list.
     if ("[]()".includes(text[at] ?? " ")) {
       at += 1;
       continue;
@@ -46,12 +46,12 @@ export function readEdn(text: string): Result<EdnFile, string> {
 
 const unfinished = "expected complete EDN, found an unclosed bracket or quote";
 
-/** Undefined for a value that is to be ignored: `#_ x`. */
+/** `value` is undefined for a discarded form, `#_ x`. */
 type Read = { readonly value: Json | undefined; readonly end: number };
 
 const [semicolon, comma, noBreakSpace] = [0x3b, 0x2c, 0xa0];
 
-/** White space, commas and comments. */
+/** Skips whitespace, commas and comments. */
 function afterBlank(text: string, start: number): number {
   let at = start;
   for (; at < text.length; at += 1) {

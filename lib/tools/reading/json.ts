@@ -1,6 +1,6 @@
 import { err, ok, type Result } from "../../kernel/result";
 
-/** Reads JSON; an error names the line and what was expected there, which not every browser does. */
+/** Parses JSON. Errors give the line and the expected token, which not every browser's JSON.parse does. */
 export function parseJson(text: string): Result<unknown, string> {
   try {
     return ok(JSON.parse(text));
@@ -12,15 +12,15 @@ export function parseJson(text: string): Result<unknown, string> {
   }
 }
 
-/** What is left of a value where a text was cut off: nothing, or a name, a text or a number that never ends. */
+/** Matches the tail of truncated JSON: nothing, or an incomplete string, literal or number. */
 const unfinished = /^(?:"(?:[^"\\]|\\.)*\\?|[\w.+-]*)$/s;
 
-/** True where a text that is no JSON would be some if it went on. */
+/** Whether invalid JSON looks like the prefix of a valid value. */
 export function isCutOff(text: string): boolean {
   return unfinished.test(text.slice(faultOf(text).at));
 }
 
-/** Counted from one. */
+/** The 1-based line number of an offset. */
 export function lineAt(text: string, at: number): number {
   let line = 1;
   for (let i = text.indexOf("\n"); i !== -1 && i < at; i = text.indexOf("\n", i + 1)) line += 1;
@@ -46,7 +46,7 @@ export function linesOfMembers(text: string): readonly number[] {
   return lines;
 }
 
-/** A character of a file in a message: none of them may steer a terminal. */
+/** Formats a character for an error message, showing control and invisible characters as code points. */
 function shown(character: string): string {
   return /[\p{C}\p{Z}]/u.test(character) && character !== " "
     ? `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`
@@ -67,7 +67,7 @@ const expectations = {
 } as const;
 type State = keyof typeof expectations;
 
-/** Where a text stops being JSON. */
+/** Scans invalid JSON for the offset of its first syntax error. */
 function faultOf(text: string): { readonly at: number; readonly expected: string } {
   const open: string[] = [];
   let state: State = "value";
@@ -119,7 +119,7 @@ function afterComma(open: readonly string[]): State {
   return open.at(-1) === "}" ? "name" : "value";
 }
 
-/** Null where it holds a line break or another control character, an escape that JSON has not, or never ends. */
+/** The offset after a string; null if it is unterminated or has a control character or invalid escape. */
 function endOfString(text: string, start: number): number | null {
   for (let i = start + 1; i < text.length; i += 1) {
     const character = text[i] as string;

@@ -1,6 +1,6 @@
 import { err, ok, type Result } from "../../kernel/result";
 
-/** How far a file may be unpacked, in bytes; more is no text that one tab or one string can hold. */
+/** Maximum decompressed size, near the limit of what a tab or a JavaScript string can hold. */
 export const largestText = 400_000_000;
 
 const startsWith = (bytes: Uint8Array, ...start: readonly number[]) =>
@@ -10,10 +10,7 @@ export function isGzip(bytes: Uint8Array): boolean {
   return startsWith(bytes, 0x1f, 0x8b);
 }
 
-/**
- * The text of a file as editors, shells and spreadsheets save it: UTF-8 or UTF-16, with or without a byte order
- * mark, or the old Windows code page; lines end in \n afterwards, whatever ended them before.
- */
+/** Decodes UTF-8 or UTF-16, with or without a byte order mark, or Windows-1252. Normalises line endings to LF. */
 export function textOf(bytes: Uint8Array): Result<string, string> {
   if (startsWith(bytes, 0x50, 0x4b, 0x03, 0x04)) return err("This is a zip archive: extract it first");
   const encoding = encodingOf(bytes);
@@ -23,12 +20,12 @@ export function textOf(bytes: Uint8Array): Result<string, string> {
   return ok(withoutFence(text.includes("\r") ? text.replace(/\r\n?/g, "\n") : text));
 }
 
-/** What was copied out of a chat or a manual may stand between two lines of backticks; other lines keep their numbers. */
+/** Strips a Markdown code fence around pasted text, preserving line numbers. */
 function withoutFence(text: string): string {
   return text.startsWith("```") ? text.replace(/^```[^\n]*/, "").replace(/\n```\s*$/, "\n") : text;
 }
 
-/** Without a mark, every other byte of UTF-16 is zero where the text begins with a letter or a brace. */
+/** Without a byte order mark, UTF-16 is detected by the alternating zero bytes of leading ASCII characters. */
 function encodingOf(bytes: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" {
   if (startsWith(bytes, 0xff, 0xfe)) return "utf-16le";
   if (startsWith(bytes, 0xfe, 0xff)) return "utf-16be";
@@ -37,7 +34,7 @@ function encodingOf(bytes: Uint8Array): "utf-8" | "utf-16le" | "utf-16be" {
   return a === 0 && b !== 0 && c === 0 && d !== 0 ? "utf-16be" : "utf-8";
 }
 
-/** A file that was cut off may end inside a character, which is left out. */
+/** `stream: true` drops an incomplete last character of a truncated file instead of throwing. */
 function utf8(bytes: Uint8Array): string {
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(bytes, { stream: true });

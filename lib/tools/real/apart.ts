@@ -7,9 +7,8 @@ const folderOfOurs = "FAULTLINE_REAL_FOLDER";
 const folderName = /^faultline-real-(\d+)-/;
 
 /**
- * Begins this program anew with these arguments, in namespaces of its own and with a folder to write to, and
- * resolves to its exit status; null where it is there already. Whatever ends this process ends everything there,
- * and the folder goes.
+ * Re-executes this program in new network and PID namespaces with a scratch directory. Resolves to its exit status,
+ * or null if already inside them. When this process exits, the children are killed and the directory is removed.
  */
 export async function apart(args: readonly string[]): Promise<number | null> {
   if (process.env[folderOfOurs] !== undefined) return null;
@@ -33,17 +32,17 @@ export async function apart(args: readonly string[]): Promise<number | null> {
   });
 }
 
-/** Where programs that run apart may write. */
+/** The scratch directory of the namespaced run. */
 export function folderApart(): string {
   return process.env[folderOfOurs] ?? tmpdir();
 }
 
-/** Its processes ended with it, but a run that was killed could not remove its folder. */
+/** Removes scratch directories left by runs that were killed. */
 function removeLeftovers(): void {
   for (const name of leftBehind(readdirSync(tmpdir()), isAlive)) remove(join(tmpdir(), name));
 }
 
-/** Which folders belong to a run that is no more. */
+/** Selects the scratch directories whose owning process has exited. */
 export function leftBehind(names: readonly string[], isRunning: (pid: number) => boolean): readonly string[] {
   return names.filter((name) => {
     const [, pid] = folderName.exec(name) ?? [];
@@ -55,7 +54,7 @@ function isAlive(pid: number): boolean {
   return spawnSync("kill", ["-0", `${pid}`]).status === 0;
 }
 
-/** Programs that are just being killed may still write. */
+/** Retries because processes that are being killed may still write. */
 function remove(folder: string): void {
   rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
 }

@@ -11,7 +11,7 @@ const statusSchema = z.object({ leader: z.string(), header: z.object({ member_id
 const rangeSchema = z.object({ kvs: z._default(z.array(z.object({ key: z.string() })), []) });
 const errorSchema = z.object({ error: z.string() });
 
-/** Members of etcd, spoken to over its HTTP gateway. */
+/** An etcd cluster, accessed through its HTTP gateway. */
 export const etcd: RealSystem = {
   packages: ["etcd-server"],
   versions: (of) => `etcd ${of("etcd-server")}, three members`,
@@ -61,7 +61,7 @@ export function etcdLine(flags: Readonly<Record<string, string>>): string {
   return ["etcd", ...Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)].join(" ");
 }
 
-/** What etcd itself said. */
+/** An error returned by etcd, as opposed to a network error. */
 class Refusal extends Error {}
 
 async function ask(address: string, path: string, body: object, patienceMs: number): Promise<unknown> {

@@ -7,7 +7,7 @@ import { type Answer, runAs, type Site, saved } from "./system";
 
 const logSize = "--innodb-log-file-size=10M";
 
-/** Writes the settings of a server beside an empty database, and returns the line that starts it. */
+/** Creates a server's configuration and empty database, and returns its start command. */
 export function prepareMariadb({ disk }: Site, settings: Readonly<Record<string, string | number>>): string {
   const template = join(folderApart(), "mariadb");
   if (!existsSync(template)) install(template);
@@ -37,7 +37,7 @@ grant select, insert on lab.* to client@'%';
 create table lab.kept (\`key\` varchar(64) primary key) engine=InnoDB;
 `;
 
-/** Takes some seconds; every site begins with a copy. */
+/** Initialises a template data directory. This takes seconds, so it runs once and each site copies it. */
 function install(folder: string): void {
   const common = ["--no-defaults", "--user=root", `--datadir=${folder}`, logSize];
   mustRun("mariadb-install-db", [...common, "--skip-test-db"]);
@@ -73,8 +73,8 @@ export async function keysOfMariadb(address: string): Promise<readonly string[]>
 const pools = new Map<string, Pool>();
 
 /**
- * One question, or several in a row; the answer is the first one's. A client keeps its connections, but for one
- * that does not answer in time.
+ * Runs statements in order on a pooled connection and returns the first one's rows. The connection is destroyed on
+ * error or timeout.
  */
 export async function ask(
   user: "client" | "operator",

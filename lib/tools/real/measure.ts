@@ -10,7 +10,7 @@ import {
 import { type DebianPackage, installing, type RealSystem, versionOf } from "./system";
 
 const file = "lib/scenario/measured/results.json";
-/** `util-linux` and `iproute2` give a site its network, and `socat` the cable to the others. */
+/** `util-linux` and `iproute2` create each site's network namespace; `socat` connects it to the switch. */
 const tools: readonly DebianPackage[] = ["util-linux", "iproute2", "socat"];
 
 export type Here = {
@@ -18,13 +18,13 @@ export type Here = {
   readonly versionOf: (name: DebianPackage) => string | null;
 };
 
-/** Whether a program may make networks here, and which packages are installed. */
+/** Detects whether this host allows network namespaces, and which packages it has. */
 export function lookAround(): Here {
   const { status } = spawnSync("unshare", ["--net", "--pid", "--fork", "true"]);
   return { hasNetworks: status === 0 && existsSync("/dev/net/tun"), versionOf };
 }
 
-/** Why a system cannot be started here and what would help, in words; null where it can. */
+/** Explains why the system cannot run on this host and how to fix that; null if it can run. */
 export function hindrance({ packages }: Pick<RealSystem, "packages">, here: Here): string | null {
   if (!here.hasNetworks) {
     return "Creating a network namespace for each site requires root: sudo npm run conformance. A container must be privileged.";
@@ -33,7 +33,7 @@ export function hindrance({ packages }: Pick<RealSystem, "packages">, here: Here
   return missing.length === 0 ? null : `Required packages are missing: ${installing(missing)}`;
 }
 
-/** Writes what a run came to among the results of the project; those of other versions go. */
+/** Saves a run's result, discarding this system's results from other versions. */
 export function record({ preset }: PlannedSystem, system: RealSystem, run: PlannedRun, result: Result): void {
   const results = resultsSchema.parse(JSON.parse(readFileSync(file, "utf8")));
   const versions = system.versions(versionOf);

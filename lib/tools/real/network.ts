@@ -3,26 +3,29 @@ import { createSocket, type Socket } from "node:dgram";
 import { once } from "node:events";
 
 /**
- * Places for real systems: each site has a network of its own, with a cable to the world and one to the client
- * that sits inside it. All of it lives in the namespaces of this process and ends with it, however that ends.
+ * A site's network namespace, with one link to the shared switch and one to its local client. All of it lives within
+ * this process's namespaces and disappears when the process exits.
  */
 export type Place = {
-  /** Where the other sites and the clients of the world reach it. */
+  /** Address used by other sites and external clients. */
   readonly address: string;
-  /** Where its own client does, whatever becomes of the world. */
+  /** Address used by the local client, unaffected by partitions. */
   readonly inside: string;
-  /** Starts a program in this network. */
+  /** Starts a process in this namespace. */
   readonly run: (command: readonly string[]) => ChildProcess;
   readonly setPlugged: (isPlugged: boolean) => void;
 };
 
-/** Where programs are that belong to no site. */
+/** Address of external clients and of services that belong to no site. */
 export const worldAddress = "10.99.0.254";
-/** An address that sites may take over from each other. */
+/** The virtual IP that moves between sites. */
 export const sharedAddress = "10.99.0.100";
 const port = 4000;
 
-/** `delayMs` is one way between two sites. The world is where this program is: half as far from each. */
+/**
+ * Creates the sites' networks. `delayMs` is the one-way latency between sites; this process (`world`) is half that
+ * from each.
+ */
 export async function layCables(
   count: number,
   delayMs: number,
@@ -43,7 +46,7 @@ async function layCable(index: number, hub: Switch, delayMs: number): Promise<Pl
   const there = ["nsenter", "--target", `${holder.pid}`, "--net"] as const;
   const address = `10.99.0.${index + 1}`;
   const [inside, client] = [`10.98.${index}.1`, `10.98.${index}.2`];
-  // Its own network exists once `unshare` has become `sleep`.
+  // The namespace exists once `unshare` has exec'd `sleep`.
   must(["sh", "-c", `until grep -q sleep /proc/${holder.pid}/comm; do sleep 0.01; done`]);
   ip(`link add inside${index} type veth peer name inside netns ${holder.pid}`);
   ip(`addr add ${client}/24 dev inside${index}`);
@@ -61,13 +64,16 @@ async function layCable(index: number, hub: Switch, delayMs: number): Promise<Pl
   };
 }
 
-/** A network device called `world` whose frames go to the switch, in the network that `there` enters. */
+/**
+ * Creates a TAP device named `world`, tunnelled to the switch over UDP. `nsenter` is the command prefix that selects
+ * the namespace.
+ */
 function stretch(there: readonly string[], address: string, near: string, far: string): void {
   const device = `TUN:${address}/24,tun-type=tap,tun-name=world,iff-no-pi,iff-up`;
   const [program = "", ...args] = [...there, "socat", device, `UDP4:${near},bind=${far}`];
   spawn(program, args, { stdio: "ignore" });
   must([...there, "sh", "-c", "until ip link show world up | grep -q world; do sleep 0.01; done"]);
-  // Frames travel inside UDP packets, so they have to be smaller than those.
+  // Leave room for the UDP encapsulation.
   must([...there, "ip", "link", "set", "world", "mtu", "1400"]);
 }
 
@@ -80,46 +86,46 @@ function must([program = "", ...args]: readonly string[]): void {
   if (status !== 0) throw new Error(`${program} ${args.join(" ")}: ${stderr}`);
 }
 
-/** A frame of Ethernet begins with whom it is for and whom it is from. */
+/** An Ethernet frame starts with the destination and source MAC addresses. */
 const addressLength = 6;
 
 type Cable = {
   readonly socket: Socket;
-  /** The other end, where `socat` gives what it receives to a network device, and sends what that has to say. */
+  /** The `socat` endpoint that bridges UDP to the TAP device. */
   readonly far: { readonly host: string; readonly port: number };
   readonly delayMs: number;
   isPlugged: boolean;
 };
 
 /**
- * A switch between networks whose cables are as long as we like. Not every kernel can delay packets (`netem`);
- * this one needs none that can. What is on its way when a site crashes still arrives, as on any wire.
+ * A user-space learning Ethernet switch with configurable latency, because not every kernel has `netem`. Frames in
+ * flight when a site crashes are still delivered.
  */
 class Switch {
   readonly #cables: Cable[] = [];
-  readonly #homes = new Map<string, Cable>();
+  readonly #macTable = new Map<string, Cable>();
 
-  /** Half of a distance is in each of the two cables that a frame goes through. */
+  /** Adds a port. A frame's latency is the sum of the delays of its two cables. */
   async plug(near: Cable["far"], far: Cable["far"], delayMs: number) {
     const socket = createSocket("udp4");
     const cable: Cable = { socket, far, delayMs, isPlugged: true };
     this.#cables.push(cable);
-    socket.on("message", (frame) => this.#take(frame, cable));
+    socket.on("message", (frame) => this.#forward(frame, cable));
     socket.bind(near.port, near.host);
     await once(socket, "listening");
     return {
-      /** Out of the switch a cable is silent: neither end hears of it. */
+      /** An unplugged cable drops frames silently; neither end sees the link go down. */
       setPlugged(isPlugged: boolean) {
         cable.isPlugged = isPlugged;
       },
     };
   }
 
-  #take(frame: Buffer, from: Cable): void {
+  #forward(frame: Buffer, from: Cable): void {
     if (!from.isPlugged) return;
     const [to, sender] = [0, addressLength].map((at) => frame.toString("hex", at, at + addressLength));
-    if (sender !== undefined) this.#homes.set(sender, from);
-    const home = this.#homes.get(to ?? "");
+    if (sender !== undefined) this.#macTable.set(sender, from);
+    const home = this.#macTable.get(to ?? "");
     const cables = home === undefined ? this.#cables.filter((cable) => cable !== from) : [home];
     for (const cable of cables) setTimeout(() => give(frame, cable), from.delayMs + cable.delayMs);
   }

@@ -8,12 +8,12 @@ import { type RealSystem, runAs, saved, versionOf } from "./system";
 const user = "postgres";
 const etcdPort = 2379;
 
-/** PostgreSQL under Patroni, whose leader key is in an etcd that is never struck. */
+/** PostgreSQL with Patroni. The etcd that holds the leader key is exempt from faults. */
 function patroni(synchronous: Readonly<Record<string, boolean>>): RealSystem {
   return {
     packages: ["postgresql", "patroni", "python3-etcd", "etcd-server"],
     versions: (of) => `PostgreSQL ${of("postgresql")} with Patroni ${of("patroni")} on etcd, no watchdog`,
-    // A site that returns waits until its own old key has run out, is rewound and starts again.
+    // A returning site waits for its old key to expire, then rewinds and restarts.
     restMs: 60_000,
     beside(disk) {
       const url = `http://${worldAddress}:${etcdPort}`;
@@ -38,7 +38,7 @@ function patroni(synchronous: Readonly<Record<string, boolean>>): RealSystem {
       const rows = await ask(address, patienceMs, (sql) => sql`select 1 from kept where key = ${key}`);
       return rows.length > 0;
     },
-    /** Its driver is given all hosts, and goes to the first that takes writes. */
+    /** The driver is given every host and connects to the first writable one. */
     async find({ sites }) {
       const host = sites.map(({ place }) => place.address);
       const sql = postgres({ ...options, host, target_session_attrs: "primary", connect_timeout: 1 });
@@ -70,8 +70,8 @@ function configOf(
     scope: "lab",
     name: `site${index}`,
     restapi: { listen: "0.0.0.0:8008", connect_address: `${address}:8008` },
-    // By the newer interface, `etcd3`, this Patroni writes its key without comparing: one that was frozen can take
-    // it from its successor, and every write of that one's reign is lost (183 in one of two runs).
+    // Use the v2 API. With `etcd3`, this Patroni version renews its key without compare-and-set, so a paused primary
+    // can reclaim it and all its successor's writes are lost (183 in one of two runs).
     etcd: { host: `${worldAddress}:${etcdPort}` },
     bootstrap: {
       dcs: { ttl: 9, loop_wait: 3, retry_timeout: 3, ...synchronous, postgresql: { use_pg_rewind: true } },
@@ -100,7 +100,7 @@ const options = {
   onnotice: false,
 } as const;
 
-/** One question over a connection of its own: one from before would hide that a frozen site serves again. */
+/** Runs a query on a fresh connection: a stale one would hide that a paused site has resumed. */
 async function ask(
   host: string,
   patienceMs: number,

@@ -20,21 +20,19 @@ import { folderApart } from "./apart";
 import { type layCables, sharedAddress } from "./network";
 import type { Answer, RealSystem, Site } from "./system";
 
-/** How long a system may take to begin its work, and how long it then gets to learn of all its parts. */
+/** Start-up timeout, and the extra time allowed for members to discover each other. */
 const [readyMs, acquaintedMs] = [120_000, 8000];
 /**
  * Time between the starts of two machines, in ms. Redis seeds its random numbers with the second and its process id:
  * with equal seeds two Sentinels stand for election at the same moment, and each votes for itself.
  */
 const apartMs = 1100;
-/**
- * The least wait before the final state is read, in ms: roles may still change after the data is the same everywhere.
- */
+/** Minimum wait before reading the final state, because roles can still change after the data converges. */
 const settledMs = 5000;
-/** When the patient client writes, in ms after the fault: before the system has reacted to it. */
+/** Delay from the fault to the long-timeout write, short enough that the system has not yet reacted. */
 const patientAfterMs = 500;
 
-/** Puts a real system through the schedule, in real time. */
+/** Starts a real system, runs the fault schedule against it in real time and summarises the outcome. */
 export async function playReal(
   system: RealSystem,
   { timeout, sites: count }: PlannedSystem,
@@ -97,7 +95,7 @@ async function untilReady(system: RealSystem, sites: readonly Site[]): Promise<v
   throw new Error(`the system was not ready within ${readyMs / 1000} s; last log lines:\n${logs.join("\n")}`);
 }
 
-/** The schedule strikes whoever leads: where members elect each other, that can be any of them. */
+/** Rotates the leader to the front, since faults target the first machine and any member may have been elected. */
 async function leaderFirst(system: RealSystem, machines: readonly Machine[]): Promise<readonly Machine[]> {
   const looks = await Promise.all(machines.map(({ site }) => system.look(site.place.inside)));
   const at = Math.max(
@@ -132,7 +130,7 @@ async function play(
   return clients.answers();
 }
 
-/** The same faults at the same moments as `scheduleOf` gives the simulator. */
+/** Injects the same faults at the same times as `scheduleOf` does in the simulator. */
 async function strike(
   [first, ...others]: readonly Machine[],
   fault: MeasuredFault,
@@ -166,7 +164,7 @@ async function lookAt(system: RealSystem, sites: readonly Site[]): Promise<reado
   return Promise.all(sites.map(({ place }) => system.look(place.inside).catch(() => null)));
 }
 
-/** What every site holds once all hold the same, or when there has been time enough for that. */
+/** Polls until all sites have the same keys or `restMs` elapses, and returns their state. */
 async function atRest(system: RealSystem, sites: readonly Site[]): Promise<readonly (Look | null)[]> {
   const untilMs = performance.now() + system.restMs;
   await sleep(settledMs);
@@ -184,14 +182,13 @@ function observed(seen: readonly (Look | null)[], ops: readonly Op[]): Observed 
     const keys = Object.fromEntries((look?.keys ?? []).map((key) => [key, true]));
     return [names[index] ?? "", { role, keys }] as const;
   });
-  // What survives is what the leader holds; of two that claim to lead, the first is the stray one.
+  // The primary's data is what survives. If two sites claim the role, the first is the deposed one.
   const survivors = seen.filter((look) => look?.isPrimary).slice(-1);
   const held = new Set((survivors.length > 0 ? survivors : seen).flatMap((look) => look?.keys ?? []));
   const lostWrites = ops.filter(({ f, status, key }) => f === "put" && status === "ok" && !held.has(key));
   return { ops, final: Object.fromEntries(final), metrics: { lostWrites: lostWrites.length } };
 }
 
-/** What the system said most often when it refused. */
 function mostSaid(ops: readonly Op[]): string | null {
   const counts = new Map<string, number>();
   for (const { words } of ops) if (words !== null) counts.set(words, (counts.get(words) ?? 0) + 1);
@@ -199,7 +196,7 @@ function mostSaid(ops: readonly Op[]): string | null {
   return most?.[0] ?? null;
 }
 
-/** A computer that can be struck: whatever its programs have started is struck with them. */
+/** A simulated machine: a PID namespace, so that a fault affects all its processes and their children. */
 type Machine = {
   readonly site: Site;
   readonly start: () => void;
@@ -209,11 +206,11 @@ type Machine = {
   readonly wipe: () => void;
 };
 
-/** `prepare` is called when there is nothing on its disk, and returns what is started then and ever after. */
+/** `prepare` runs when the disk is empty and returns the commands for this and every later start. */
 function createMachine(site: Site, prepare: () => readonly string[]): Machine {
   let lines: readonly string[] = [];
   let power: ChildProcess | null = null;
-  /** A signal to every process of the machine but the shell that holds them. */
+  /** Signals every process in the namespace except its init shell. */
   const signal = (name: "STOP" | "CONT") => {
     if (power === null) return;
     const inside = `--pid=/proc/${power.pid}/ns/pid_for_children`;
@@ -226,7 +223,7 @@ function createMachine(site: Site, prepare: () => readonly string[]): Machine {
         mkdirSync(site.disk);
         lines = prepare();
       }
-      // What programs leave there and in shared memory goes with the machine.
+      // Private tmpfs mounts, so that runtime files and shared memory vanish in a crash.
       const scratch = ["/run", "/dev/shm"].map((folder) => `mount -t tmpfs none ${folder}`);
       const before = [...scratch, `exec >>${site.disk}/log 2>&1`];
       const script = [...before, ...lines.map((line) => `${line} &`), "wait"].join("\n");
@@ -249,16 +246,16 @@ const patientMs = 15_000;
 
 type Op = Observed["ops"][number] & { readonly f: "put" | "get"; readonly words: string | null };
 
-/** The clients of a run, each operation as it was answered. The first of the sites is the one that leads. */
+/** The clients of a run and their results. The first site is the initial primary. */
 type Clients = {
-  /** Sends what the schedule wants at this moment, and waits for nothing. */
+  /** Starts the operations scheduled for this time without awaiting them. */
   readonly send: (atMs: number) => void;
-  /** One more client inside the first site waits until the system itself says what is the matter. */
+  /** Sends one write to the first site with a long timeout, to capture the system's own error message. */
   readonly sendPatient: () => void;
   readonly answers: () => Promise<readonly Op[]>;
 };
 
-/** Where a client of the world writes: its driver stays with a site until that lets it down. */
+/** Routing for the external client, which stays with a site until a request to it fails. */
 function createRoute(system: RealSystem, sites: readonly Site[]) {
   const failed = new Set<Site>();
   let taken: Site | null = null;
@@ -268,7 +265,7 @@ function createRoute(system: RealSystem, sites: readonly Site[]) {
     finding = null;
   }
   return {
-    /** Null where it finds nobody in time. */
+    /** Null if no site is found before the timeout. */
     async take(): Promise<Site | null> {
       finding ??= taken === null ? find() : null;
       if (finding !== null) await Promise.race([finding, sleep(patienceMs)]);

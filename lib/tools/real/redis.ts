@@ -10,7 +10,7 @@ const [port, sentinelPort] = [6379, 26_379];
 export const redis: RealSystem = {
   packages: ["redis-server"],
   versions: (of) => `Redis ${of("redis-server")} with three Sentinels`,
-  // A Sentinel leaves a stray primary alone for more than ten seconds.
+  // Sentinel takes over ten seconds to demote a stale primary.
   restMs: 15_000,
   prepare([first], { index, disk, place }, { setting }) {
     const primary = first?.place.address ?? "";
@@ -37,7 +37,7 @@ export const redis: RealSystem = {
   },
   put: putInRedis,
   has: hasRedis,
-  /** The first Sentinel that answers is believed. */
+  /** Trusts the first Sentinel that responds. */
   async find({ sites }) {
     for (const { place } of sites) {
       const named = await ask(
@@ -86,13 +86,13 @@ export async function lookAtRedis(address: string) {
   return { isPrimary: String(info).includes("role:master"), keys };
 }
 
-/** Where the server at this address keeps its data. */
+/** The server's data directory, which identifies the site behind a virtual IP. */
 export async function placeOfRedis(address: string, patienceMs: number): Promise<unknown> {
   const answer = await ask(address, port, patienceMs, "CONFIG", "GET", "dir");
   return Array.isArray(answer) ? answer[1] : null;
 }
 
-/** One question over a connection of its own, which is not tried again. */
+/** Sends one command on a fresh connection, without retries. */
 async function ask(
   host: string,
   at: number,

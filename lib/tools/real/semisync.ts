@@ -1,10 +1,10 @@
 import { ask, hasMariadb, keysOfMariadb, prepareMariadb, putInMariadb } from "./mariadb";
 import { firstThat, type RealSystem, type Site } from "./system";
 
-/** A primary is replaced when the script has not heard it for so long. */
+/** The script replaces a primary that has been unreachable for this long. */
 const silentMs = 3000;
 
-/** MariaDB with semi-synchronous replication, and a script that promotes. */
+/** MariaDB with semi-synchronous replication and a minimal failover script. */
 export const semisync: RealSystem = {
   packages: ["mariadb-server"],
   versions: (of) => `MariaDB ${of("mariadb-server")}, semi-synchronous, promoted by a script`,
@@ -55,10 +55,10 @@ async function takesWrites(address: string): Promise<boolean> {
 
 type Standing = {
   readonly site: Site;
-  /** The address of the server that it follows; null where it follows none. */
+  /** Address of its replication source, or null. */
   readonly follows: string | null;
   readonly position: string;
-  /** The number of the last transaction that has reached it. */
+  /** GTID sequence number of the last transaction received. */
   readonly received: number;
 };
 
@@ -74,7 +74,7 @@ async function standingOf(site: Site): Promise<Standing | null> {
   }
 }
 
-/** Positions are compared once no replica receives any more: a primary that is only silent could still send. */
+/** Stops the replicas' I/O threads before reading positions, since an unresponsive primary could still send. */
 async function withoutSource(alive: readonly Standing[]): Promise<readonly Standing[]> {
   const followers = alive.filter(({ follows }) => follows !== null);
   await Promise.all(followers.map(({ site }) => command(site, ["stop slave io_thread"])));

@@ -2,51 +2,53 @@ import { spawnSync } from "node:child_process";
 import type { PlannedRun } from "../../scenario/measured/measured";
 import type { Place } from "./network";
 
-/** A site of a real system: where it is and where its disk is. */
+/** A real system's site: its network and data directory. */
 export type Site = { readonly index: number; readonly place: Place; readonly disk: string };
 
-/** What became of a write: refused is certain, and no answer leaves it open. */
+/** Outcome of a write: `fail` is definite, whereas `unknown` may have taken effect. */
 export type Answer = {
   readonly status: "ok" | "fail" | "unknown";
-  /** The system's own words, where it was the system that refused. */
+  /** The server's error message, if the server rejected the write. */
   readonly words: string | null;
 };
 
 export const saved: Answer = { status: "ok", words: null };
 
-/** Which sites a client of the world may ask, in the order in which it was given them; `failed` let it down. */
+/** An external client's host list, in order, and the hosts on which its requests have failed. */
 type Choice = { readonly sites: readonly Site[]; readonly failed: ReadonlySet<Site> };
 
-/** How a real system is started, written to, read and looked at. All else is the same for every system. */
+/** Adapter through which the conformance harness starts, queries and inspects a real system. */
 export type RealSystem = {
   readonly packages: readonly DebianPackage[];
-  /** Its name and what was run, given the versions of Debian's packages. */
+  /** Describes the set-up, given a lookup of Debian package versions. */
   readonly versions: (of: (name: DebianPackage) => string | null) => string;
-  /** How long it may take until all is at rest after the schedule, in ms. */
+  /** Maximum wait for convergence after the schedule. */
   readonly restMs: number;
-  /** Programs that belong to no site and are never struck, as lines of sh. */
+  /** Shell commands for services that belong to no site and are exempt from faults. */
   readonly beside?: (disk: string) => readonly string[];
-  /** Writes what the site's programs read when they start, and returns them as lines of sh. */
+  /** Writes the site's configuration and returns the shell commands that start it. */
   readonly prepare: (sites: readonly Site[], site: Site, run: PlannedRun) => readonly string[];
-  /** A script that looks after the system through a run: asked again and again. */
+  /** Creates a failover script, which is called repeatedly during the run. */
   readonly createOperator?: () => (sites: readonly Site[]) => Promise<void>;
-  /** A write of a key of its own at this address. */
+  /** Writes a unique key. */
   readonly put: (address: string, key: string, patienceMs: number) => Promise<Answer>;
   /** Whether a reader at this address finds the key. */
   readonly has: (address: string, key: string, patienceMs: number) => Promise<boolean>;
-  /** Where its own clients go with a write now; undefined, or an error, where they find nobody. */
+  /**
+   * Locates the site to write to, as the system's own clients would. Returns undefined or rejects if there is none.
+   */
   readonly find: (choice: Choice) => Promise<Site | undefined>;
   readonly look: (
     address: string,
   ) => Promise<{ readonly isPrimary: boolean; readonly keys: readonly string[] }>;
 };
 
-/** Where every site takes writes, a driver stays with one until that lets it down. */
+/** Routing when every site accepts writes: stay with one until it fails. */
 export async function stay({ sites, failed }: Choice): Promise<Site | undefined> {
   return sites.find((site) => !failed.has(site)) ?? sites[0];
 }
 
-/** The first in the list that says it takes writes, as a driver finds it that was given all hosts. */
+/** Multi-host driver routing: picks the first writable site, trying failed ones last. */
 export function firstThat(takesWrites: (address: string) => Promise<boolean>) {
   return async ({ sites, failed }: Choice): Promise<Site | undefined> => {
     const asked = [...sites.filter((site) => !failed.has(site)), ...failed];
@@ -55,7 +57,7 @@ export function firstThat(takesWrites: (address: string) => Promise<boolean>) {
   };
 }
 
-/** Debian's packages, each with the service that it starts by itself where there is systemd. */
+/** Debian packages, each with the systemd service that installing it starts. */
 const services = {
   "etcd-server": "etcd",
   "galera-4": null,
@@ -72,7 +74,7 @@ const services = {
 } as const;
 export type DebianPackage = keyof typeof services;
 
-/** As its users name it: `5:7.0.15-1~deb12u5` is 7.0.15. Null where it is not installed. */
+/** The installed upstream version, e.g. 7.0.15 for `5:7.0.15-1~deb12u5`; null if not installed. */
 export function versionOf(name: DebianPackage): string | null {
   const { stdout } = spawnSync("dpkg-query", ["--status", name], { encoding: "utf8" });
   const isInstalled = /^Status: .* installed$/m.test(stdout ?? "");
@@ -80,14 +82,14 @@ export function versionOf(name: DebianPackage): string | null {
   return isInstalled ? (version ?? null) : null;
 }
 
-/** How to get what is missing, without the services that nobody asked for. */
+/** A command that installs the packages and disables their auto-started services. */
 export function installing(missing: readonly DebianPackage[]): string {
   const started = missing.flatMap((name) => services[name] ?? []);
   const stop = started.length === 0 ? "" : ` && systemctl disable --now ${started.join(" ")}`;
   return `apt-get install --no-install-recommends ${missing.join(" ")}${stop}`;
 }
 
-/** A line of sh that runs another one as this user, who is given the disk: a database refuses to be root. */
+/** Gives `user` the data directory and wraps a command to run as that user, since databases refuse to run as root. */
 export function runAs(user: string, disk: string, line: string): string {
   spawnSync("chown", ["--recursive", `${user}:`, disk]);
   return `setpriv --reuid=${user} --regid=${user} --init-groups env HOME=${disk} ${line}`;

@@ -25,7 +25,7 @@ const galera: RealSystem = {
       "innodb-autoinc-lock-mode": 2,
     });
     if (site.index > 0) return [line];
-    // The first one founds the cluster, once: afterwards it joins as the others do.
+    // The first site bootstraps the cluster on its first start, and joins normally after that.
     return [
       `if [ -e ${join(site.disk, "data/grastate.dat")} ]; then ${line}; else ${line} --wsrep-new-cluster; fi`,
     ];
@@ -38,7 +38,7 @@ const galera: RealSystem = {
   },
 };
 
-/** Two boxes and an address, by which clients find one of them. keepalived has no data, so there is a Redis in each. */
+/** Two servers behind a virtual IP. keepalived stores no data, so each also runs Redis. */
 const keepalived: RealSystem = {
   packages: ["keepalived", "redis-server"],
   versions: (of) => `keepalived ${of("keepalived")}, with Redis ${of("redis-server")} behind the address`,
@@ -70,13 +70,13 @@ vrrp_instance lab {
 }
 `,
     );
-    // It tells the server what to be as soon as it starts.
+    // Wait for Redis, because keepalived runs its notify script as soon as it starts.
     const first = "until redis-cli ping | grep -q PONG; do sleep 0.1; done";
     const vrrp = `keepalived --dont-fork --log-console --vrrp --use-file=${config}`;
     return [`redis-server ${redis}`, `(${first}; exec ${vrrp})`];
   },
   put: putInRedis,
-  /** The pair serves readers at its address only. */
+  /** Reads also go through the virtual IP. */
   has: (_, key, patienceMs) => hasRedis(sharedAddress, key, patienceMs),
   async find({ sites }) {
     const disk = await placeOfRedis(sharedAddress, 500).catch(() => null);
@@ -85,7 +85,7 @@ vrrp_instance lab {
   look: lookAtRedis,
 };
 
-/** The real system behind each preset of `scenario/measured/planned.ts`. */
+/** The adapter for each preset in `plannedSystems`. */
 export const realSystems: Readonly<Record<string, RealSystem>> = {
   "postgres-async": patroniAsync,
   "postgres-sync": patroniSync,

@@ -1,6 +1,6 @@
 /**
- * The smallest part of `items` found for which `fails` still holds (Zeller's ddmin: halves, quarters, … are
- * left out in turn, down to single items). `fails(items)` is taken to hold. Order is kept.
+ * Delta debugging (Zeller's ddmin): removes halves, quarters and so on down to single items while `fails` still
+ * holds. Assumes `fails(items)` and preserves order.
  */
 export function ddmin<T>(items: readonly T[], fails: (part: readonly T[]) => boolean): readonly T[] {
   let kept = items;
@@ -20,7 +20,7 @@ function withoutOneChunk<T>(
   size: number,
   fails: (part: readonly T[]) => boolean,
 ): readonly T[] | null {
-  // Late items go first: what happens after the failure is most likely not needed.
+  // Remove from the end first: events after the failure are unlikely to matter.
   for (let end = items.length; end > 0; end -= size) {
     const part = [...items.slice(0, Math.max(0, end - size)), ...items.slice(end)];
     if (fails(part)) return part;

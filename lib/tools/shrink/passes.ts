@@ -11,7 +11,7 @@ type Site = ScenarioInput["sites"][number];
 /** Makes a scenario smaller in one respect, as far as `fails` allows. */
 type Pass = (scenario: ScenarioInput, fails: (candidate: ScenarioInput) => boolean) => ScenarioInput;
 
-/** The passes in their order: those that save most time first. */
+/** Ordered so that the passes which save the most simulation time run first. */
 export const passes: readonly Pass[] = [
   shorten,
   (scenario, fails) => thinTimeline(scenario, fails, (verb) => verb.do !== "op"),
@@ -24,7 +24,7 @@ export const passes: readonly Pass[] = [
   roundTimes,
 ];
 
-/** The schema reads a timeline from anything; that of a scenario which has been run is one of verbs. */
+/** The schema's input type is `unknown`, but a scenario that has run has a valid timeline. */
 function timelineOf({ timeline = [] }: ScenarioInput): readonly TimedVerb[] {
   return timeline as readonly TimedVerb[];
 }
@@ -38,7 +38,7 @@ function tryOut(
   return fails(candidate) ? candidate : scenario;
 }
 
-/** Cuts off the end: nothing after the failure is needed. */
+/** Shortens the run, since nothing after the failure is needed. */
 function shorten(scenario: ScenarioInput, fails: (candidate: ScenarioInput) => boolean): ScenarioInput {
   let kept = scenario;
   for (const share of [0.125, 0.25, 0.5, 0.75, 0.9]) {
@@ -69,7 +69,7 @@ function thinTimeline(
   return withOnly(ddmin(timeline.filter(isMeant), (part) => fails(withOnly(part))));
 }
 
-/** Leaves out sessions, and the keys of those that stay. */
+/** Removes sessions, then keys from the remaining sessions. */
 function dropTraffic(scenario: ScenarioInput, fails: (candidate: ScenarioInput) => boolean): ScenarioInput {
   const rows = ddmin(scenario.traffic ?? [], (traffic) => fails({ ...scenario, traffic: [...traffic] }));
   let kept: ScenarioInput = { ...scenario, traffic: [...rows] };
@@ -84,7 +84,7 @@ function dropTraffic(scenario: ScenarioInput, fails: (candidate: ScenarioInput) 
   return kept;
 }
 
-/** Leaves out one site after the other, and everything that names it. */
+/** Removes sites one at a time, with everything that refers to them. */
 function dropSites(scenario: ScenarioInput, fails: (candidate: ScenarioInput) => boolean): ScenarioInput {
   let kept = scenario;
   for (const site of [...scenario.sites].reverse()) {
@@ -124,7 +124,7 @@ function writeOut(scenario: ScenarioInput, fails: (candidate: ScenarioInput) => 
   return (scenario.traffic ?? []).length === 0 ? scenario : tryOut(scenario, writtenOut(scenario), fails);
 }
 
-/** No chance in the network, and one delay for all links. */
+/** Removes loss and jitter, and tries a uniform delay. */
 function simplifyNetwork(
   scenario: ScenarioInput,
   fails: (candidate: ScenarioInput) => boolean,
@@ -137,7 +137,7 @@ function simplifyNetwork(
   return kept;
 }
 
-/** Fields that a verb can do without, and values that can be what they usually are. */
+/** Removes optional fields from verbs. */
 function simplifyVerbs(scenario: ScenarioInput, fails: (candidate: ScenarioInput) => boolean): ScenarioInput {
   let kept = scenario;
   const fields = ["jitterMs", "lossPct", "duplicatePct", "reorderPct", "bandwidthOps", "delayMs", "oneWay"];
@@ -154,7 +154,7 @@ function withoutField(verb: TimedVerb, field: string): TimedVerb {
   return Object.fromEntries(Object.entries(verb).filter(([name]) => name !== field)) as TimedVerb;
 }
 
-/** Times that a person would have written. */
+/** Rounds times for readability. */
 function roundTimes(scenario: ScenarioInput, fails: (candidate: ScenarioInput) => boolean): ScenarioInput {
   let kept = scenario;
   for (const step of [1000, 500, 100, 10]) {
@@ -172,7 +172,7 @@ function roundTimes(scenario: ScenarioInput, fails: (candidate: ScenarioInput) =
   return kept;
 }
 
-/** The same scenario with every operation of its traffic written out, so that each can be left out alone. */
+/** Expands traffic streams into timeline operations so that each can be removed individually. */
 function writtenOut(scenario: ScenarioInput): ScenarioInput {
   const plan = planOf(scenario);
   if (!plan.ok) return scenario;

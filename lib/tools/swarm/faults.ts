@@ -4,7 +4,7 @@ import type { Verb } from "../../protocol/verb";
 import { type ShapeName, type Silence, shapeNames, silences } from "./shapes";
 import { type Chance, faultMs, heavyTailMs, shuffled } from "./tables";
 
-/** Everything that a swarm may do to a pod. */
+/** The fault types that swarm tests can inject. */
 export const faultKinds = [
   ...shapeNames,
   "flaky",
@@ -27,7 +27,7 @@ type OtherKind = Exclude<FaultKind, ShapeName>;
 
 export type TimedVerb = Verb & { readonly atMs: number };
 
-/** Where and when one episode happens: from `atMs` to `endMs`, to `site`, and to its link with `peer`. */
+/** One fault's time span and target: `site`, or its link to `peer`. */
 type Episode = {
   readonly atMs: number;
   readonly endMs: number;
@@ -39,7 +39,7 @@ type Episode = {
 
 const draws = { at: 0, lasts: 1, site: 2, peer: 3, detail: 5, order: 80 } as const;
 
-/** One fault from its beginning to its end. It begins before `untilMs` and is over by then. */
+/** Generates the verbs that inject and repair one random fault, finishing by `untilMs`. */
 export function episode(
   kind: FaultKind,
   sites: readonly SiteId[],
@@ -120,7 +120,7 @@ function trouble(kind: OtherKind, here: Episode): TimedVerb[] {
   }
 }
 
-/** A whole number from -most to most. */
+/** A random integer in [-max, max]. */
 function spread(most: number, chance: Chance): number {
   return chance.below(2 * most + 1, draws.detail) - most;
 }
@@ -151,7 +151,7 @@ function clear(atMs: number, { site, peer }: Episode): TimedVerb {
   return { atMs, do: "link", from: site, to: peer, oneWay: false, ...fair };
 }
 
-/** A link that goes down and up, for as long each time as a heavy-tailed table says. */
+/** A flapping link with heavy-tailed up and down times. */
 function flaky({ atMs, endMs, site, peer, chance }: Episode): TimedVerb[] {
   const verbs: TimedVerb[] = [];
   let at = atMs;

@@ -1,7 +1,7 @@
 import { type NodeId, outsiders } from "../../protocol/ids";
 import { type Chance, shuffled } from "./tables";
 
-/** A direction that is silenced. */
+/** One blocked direction of a link. */
 export type Silence = { readonly from: NodeId; readonly to: NodeId };
 
 /** The shapes of a partition (Jepsen's nemeses, TigerBeetle's modes). */
@@ -15,12 +15,12 @@ export const shapeNames = [
 ] as const;
 export type ShapeName = (typeof shapeNames)[number];
 
-/** First of the draws that shapes use. */
+/** Starting draw index for each random decision. */
 const draws = { outsiders: 20, shuffle: 30, side: 60 } as const;
 
 /**
- * Which directions between sites a partition of this shape silences. The coordinator and the edge are
- * in no group, or each in one at random.
+ * The link directions that a partition of this shape blocks. The coordinator and the edge each either stay connected
+ * to both sides or join one.
  */
 export function silences(shape: ShapeName, sites: readonly NodeId[], chance: Chance): readonly Silence[] {
   const grouped = outsiders.filter((_, i) => chance.isLikely(50, draws.outsiders + i));

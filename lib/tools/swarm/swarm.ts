@@ -5,18 +5,18 @@ import type { ScenarioInput } from "../../scenario/schema";
 import { episode, type FaultKind } from "./faults";
 import { type Chance, chanceOf, everyMs, heavyTailMs, shuffled, weights } from "./tables";
 
-/** What a swarm of scenarios has in common; each seed is one of them. */
+/** A swarm-testing configuration, from which each seed generates one random scenario. */
 export type Swarm = {
   readonly cluster: ClusterPatch;
-  /** How many sites, least and most. */
+  /** Minimum and maximum number of sites. */
   readonly sites: readonly [number, number];
   readonly durationMs: number;
-  /** What may go wrong; each seed uses a random subset, with random weights. */
+  /** Allowed faults. Each seed uses a random subset with random weights. */
   readonly faults: readonly FaultKind[];
   readonly work: Work;
   /**
-   * Given, only a random core is healed in the end, the rest stays cut off for ever, and the core must
-   * converge: of how many sites at least (Vopr's liveness phase). Null: everything is healed.
+   * If set, only a random core of sites is healed and must converge, as in the liveness phase of TigerBeetle's VOPR.
+   * Returns the minimum core size. Null heals every site.
    */
   readonly core: ((sites: number) => number) | null;
 };
@@ -25,8 +25,8 @@ const cities = ["mumbai", "pune", "frankfurt", "london", "lagos", "osaka", "lima
 const draws = { sites: 0, delay: 1, jitter: 2, loss: 3, count: 4, core: 5, coreSites: 40 } as const;
 
 /**
- * The scenario of one seed. Everything is drawn from a stream keyed by what it is for, so that the
- * seventh fault does not depend on the sixth, nor a session on any fault.
+ * Generates the scenario for a seed. Each decision uses its own keyed random stream, so faults and sessions are
+ * independent of one another.
  */
 export function swarmScenario(swarm: Swarm, seed: number): ScenarioInput {
   const chance = chanceOf(keyed(seed, "swarm"), 0);
@@ -59,7 +59,7 @@ export function swarmScenario(swarm: Swarm, seed: number): ScenarioInput {
 
 function faultsOf(swarm: Swarm, seed: number, sites: readonly SiteId[], chance: Chance) {
   const kinds = keyed(seed, "kind");
-  // A kind is left out of half of the seeds, and has a weight of its own in the others.
+  // Each fault type is disabled in half of the seeds and randomly weighted in the rest.
   const bag = swarm.faults.flatMap((kind, i) => {
     const own = chanceOf(kinds, i);
     return own.isLikely(50, 0) ? Array.from({ length: own.pick(weights, 1) }, () => kind) : [];
@@ -80,7 +80,7 @@ function coreOf(least: number, sites: readonly SiteId[], chance: Chance): SiteId
 
 type Traffic = NonNullable<ScenarioInput["traffic"]>[number];
 
-/** What sessions do: registers alone, a type of data for each session, or keys that come and go. */
+/** The workload: registers only, one data type per session, or delete-heavy. */
 type Work = "registers" | "types" | "deletions";
 
 const sessionDraws = { every: 0, kind: 1, from: 2, lasts: 3, keys: 4, roams: 5 } as const;
@@ -106,7 +106,7 @@ const deletions = [
 type Row = (typeof types)[number] | (typeof deletions)[number];
 const rows: Readonly<Record<Work, readonly Row[]>> = { registers, types, deletions };
 
-/** One session: steady, or a burst between two silences; at its site, or (`roams`) also at the next one. */
+/** Generates one session's traffic: steady or a single burst, at one site or (`roams`) alternating between two. */
 function sessionAt(
   index: number,
   site: SiteId | "route",
@@ -118,7 +118,7 @@ function sessionAt(
   const isBurst = chance.isLikely(30, sessionDraws.from);
   const fromMs = isBurst ? chance.below(untilMs, sessionDraws.from + 10) : 0;
   const toMs = isBurst ? Math.min(untilMs, fromMs + 500 + chance.below(2000, sessionDraws.lasts)) : untilMs;
-  // An odd period: no call falls on the very moment of an earlier answer, so that every order is known.
+  // The fractional period keeps invocations from coinciding with earlier responses, so their order is unambiguous.
   const every = chance.pick(everyMs, sessionDraws.every) / (isBurst ? 2 : 1) + 0.013;
   const row = { session: `s${index}`, fromMs, toMs, everyMs: every, mix: { ...mix }, keys: [...keys] };
   const next = sites[(index + 1) % sites.length];
