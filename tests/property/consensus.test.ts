@@ -27,7 +27,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 6, arbitrary: fc.record({ do: fc.constant("flush" as const), at }) },
   { weight: 6, arbitrary: fc.record({ do: fc.constant("write" as const), at, by: ms(9) }) },
   { weight: 4, arbitrary: fc.record({ do: fc.constantFrom("coordinate" as const, "settle" as const) }) },
-  // Crashes, and elections out of their time, as a clock that runs wild would bring them.
+  // Crashes, and premature elections such as a faulty clock would cause.
   { weight: 5, arbitrary: fc.record({ do: fc.constantFrom("crash", "restart", "elect", "elect"), at }) },
   { weight: 5, arbitrary: fc.record({ do: fc.constant("reign" as const), at, by: ms(9) }) },
   { weight: 3, arbitrary: fc.record({ do: fc.constant("wait" as const), ms: ms(4000) }) },
@@ -35,13 +35,13 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   { weight: 3, arbitrary: fc.record({ do: fc.constantFrom("cut" as const, "mend" as const), a: at, b: at }) },
 );
 
-/** What Raft promises about every run (Ongaro and Ousterhout, figure 3), checked while it goes on. */
+/** Checks Raft's safety properties (Ongaro and Ousterhout, figure 3) as the run proceeds. */
 function createObserver() {
   const logs = new Map<SiteId, ConsensusEntry[]>(names.map((name) => [site(name), []]));
-  /** Who led an epoch, and the log it began with. */
+  /** Each epoch's leader and its log at election. */
   const leaders = new Map<number, { readonly name: SiteId; readonly held: readonly string[] }>();
   const chain = new Map<string, string>();
-  /** What is committed at each lsn, and the first epoch whose leader is known to have said so. */
+  /** The entry committed at each LSN, and the earliest epoch known to have committed it. */
   const committed = new Map<number, string>();
   const since = new Map<number, number>();
   const acked = new Set<string>();
@@ -102,14 +102,14 @@ function createObserver() {
     for (const later of leaders.keys()) mustHold(later, lsn);
   }
 
-  /** Leader completeness speaks of later epochs only: one who wins an earlier epoch late commits nothing in it. */
+  /** Leader completeness applies only to later epochs: a late winner of an earlier epoch commits nothing in it. */
   function mustHold(epoch: number, lsn: number): void {
     if (epoch <= (since.get(lsn) ?? epoch)) return;
     const held = leaders.get(epoch)?.held[lsn - 1];
     expect(held, `leader completeness in epoch ${epoch} at ${lsn}`).toBe(committed.get(lsn));
   }
 
-  /** A crash forgets what was on its way to the disk. */
+  /** A crash loses unflushed entries. */
   function forget(name: SiteId, disk: readonly JournalRecord[]): void {
     logs.set(name, []);
     take(name, disk);
@@ -158,7 +158,7 @@ function play(steps: readonly Step[], raft: Partial<Cluster["raft"]>) {
     else if (step.do === "cut") {
       if (step.a !== step.b) world.cut(step.a, step.b);
     } else if (step.do === "reign") {
-      // It wins if it can, and writes something that nobody hears of, perhaps for a while.
+      // Start an election, then write at the candidate, sometimes isolating it first so the write is unreplicated.
       elect(step.at);
       world.settle();
       for (const other of names) if (other !== step.at && step.by > 4) world.cut(step.at, other);
@@ -170,7 +170,7 @@ function play(steps: readonly Step[], raft: Partial<Cluster["raft"]>) {
   return { world, observer, ids, heal: () => [...down].forEach(restart) };
 }
 
-/** Plays the steps, heals everything, and says what all sites must agree on then. */
+/** Runs the steps, heals all faults, then asserts convergence and durability. */
 function judge(steps: readonly Step[], raft: Partial<Cluster["raft"]>) {
   const { world, observer, ids, heal } = play(steps, raft);
   world.cuts.clear();
@@ -187,7 +187,7 @@ function judge(steps: readonly Step[], raft: Partial<Cluster["raft"]>) {
 }
 
 for (const raft of [{}, { preVote: false }, { checkQuorum: false }, { preVote: false, checkQuorum: false }]) {
-  test(`[E110][E111][E114][E115][E123] any weather, ${JSON.stringify(raft)}: election safety, log matching, leader completeness, state machine safety`, () => {
+  test(`[E110][E111][E114][E115][E123] random faults, ${JSON.stringify(raft)}: election safety, log matching, leader completeness, state machine safety`, () => {
     const seen = { acked: 0, discarded: 0, leaders: 0 };
     fc.assert(
       fc.property(fc.array(step, { minLength: 30, maxLength: 200 }), (steps) => {
@@ -204,7 +204,7 @@ for (const raft of [{}, { preVote: false }, { checkQuorum: false }, { preVote: f
   });
 }
 
-test("[E111][E115] seed 244980618: who wins epoch 5 after epoch 6 has begun lacks what that one committed, and commits nothing", () => {
+test("[E111][E115] seed 244980618: a late winner of epoch 5 lacks epoch 6's committed entries and commits nothing", () => {
   const steps: readonly Step[] = [
     { do: "reign", at: "lima", by: 5 },
     { do: "crash", at: "mumbai" },

@@ -14,7 +14,7 @@ import type { Life } from "../unit/coordinator/life";
 import { createPod, type TestPod } from "../unit/coordinator/pod";
 import { cluster, trio, views } from "../unit/coordinator/stories";
 
-/** One thing that happens to a pod; `site` is an index into the trio. */
+/** One random action. `site` indexes the three test sites. */
 type Act = { readonly verb: VerbName; readonly site: number; readonly value: number };
 
 const patches: readonly ClusterPatch[] = [
@@ -59,7 +59,7 @@ const verbs = {
   promote: (pod, site) => pod.promote(site),
   failback: (pod, site) => pod.failback(site),
   rejoin: (pod, site) => pod.rejoin(site),
-  /** Whoever was last to be stopped is, and the proof comes. */
+  /** Confirms the latest STONITH request. */
   prove(pod) {
     const last = pod.fences().at(-1);
     if (last !== undefined) pod.fenced(last.site, last.incarnation);
@@ -83,7 +83,7 @@ const verbs = {
 } satisfies Record<string, (pod: TestPod, site: string, value: number) => void>;
 type VerbName = keyof typeof verbs;
 
-/** The running cluster with these axes changed, or, where the two do not go together, the patch alone. */
+/** Applies the patch to the running cluster, or to the defaults if the two are incompatible. */
 function clusterAfter(pod: TestPod, patch: ClusterPatch) {
   const changed = resolveCluster(patch, pod.view().cluster);
   return changed.ok ? changed.value : cluster(patch);
@@ -96,7 +96,7 @@ function ifThere(act: (pod: TestPod, life: Life, value: number) => void) {
   };
 }
 
-/** How often each thing happens: mostly time passes, now and then everything changes. */
+/** Relative action frequencies: mostly time passing, rarely a reconfiguration or reset. */
 const weights: Readonly<Record<VerbName, number>> = {
   run: 12,
   wait: 5,
@@ -136,7 +136,7 @@ const acts = fc.array(
   { minLength: 20, maxLength: 80, size: "max" },
 );
 
-/** Plays a story over a network that delays every message by up to `delayMs` and loses some. */
+/** Runs a test case over a network with random loss and delays of up to `delayMs`. */
 function play(story: {
   acts: readonly Act[];
   seed: number;
@@ -162,24 +162,24 @@ const storiesFrom = (first: fc.Arbitrary<ClusterPatch>) =>
   });
 const stories = storiesFrom(fc.oneof(fc.constantFrom(...patches.slice(0, 3)), fc.constantFrom(...patches)));
 
-/** Stories of pods that begin as the property is about; a `configure` may still make anything of them. */
+/** Test cases whose initial cluster satisfies the predicate. A later `configure` may change that. */
 function storiesOf(isMeant: (cluster: Cluster) => boolean) {
   return storiesFrom(fc.constantFrom(...patches.filter((patch) => isMeant(cluster(patch)))));
 }
 
-/** The reigns that the coordinator began; where the sites decide it only repeats what they say. */
+/** Promotions decided by the coordinator, excluding those it only observed when sites elect the primary. */
 function appointments(pod: TestPod) {
   return pod.promotions().filter(({ after }) => !isDecidedBySites(after.view.cluster));
 }
 
-/** True for the proof that this life of a site has been stopped. */
+/** Whether the input confirms that this incarnation was fenced. */
 function stops(input: CoordinatorInput, life: { site: SiteId; incarnation: number }): boolean {
   return input.type === "fenced" && input.site === life.site && input.incarnation === life.incarnation;
 }
 
 const settings: fc.Parameters<[Parameters<typeof play>[0]]> = { numRuns: 500 };
 
-test("[C2] view numbers rise one by one and epochs never go back, whatever happens", () => {
+test("[C2] view numbers are consecutive and epochs never decrease", () => {
   let epochs = 0;
   fc.assert(
     fc.property(stories, (story) => {
@@ -189,7 +189,7 @@ test("[C2] view numbers rise one by one and epochs never go back, whatever happe
         expect(view.number).toBe(i + 1);
         expect(view.epoch).toBeGreaterThanOrEqual(all[i - 1]?.epoch ?? 0);
       }
-      // Where the sites decide, two may have claimed one epoch, and the second is repeated once the first gives way.
+      // When sites elect the primary, two may claim one epoch; the view shows the second once the first steps down.
       const named = all.flatMap(({ cluster, epoch, primary }) =>
         primary === null || isDecidedBySites(cluster) ? [] : [`${epoch} ${primary}`],
       );
@@ -200,7 +200,7 @@ test("[C2] view numbers rise one by one and epochs never go back, whatever happe
   expect(epochs).toBeGreaterThan(3);
 });
 
-test("[C60] [C102] [C103] no reign goes through a change of what its acknowledgements mean", () => {
+test("[C60] [C102] [C103] acknowledgement semantics never change within an epoch", () => {
   let changes = 0;
   fc.assert(
     fc.property(stories, (story) => {
@@ -225,7 +225,7 @@ function told({ life, from, until }: { life: Life; from: number; until: number }
   return `${life.site}#${life.incarnation} from ${from} to ${until}`;
 }
 
-test("[C31] [C32] [C34] two lives never hold a lease at one time, by the holders' own arithmetic", () => {
+test("[C31] [C32] [C34] leases of two incarnations never overlap, as computed by their holders", () => {
   let successions = 0;
   fc.assert(
     fc.property(stories, (story) => {
@@ -246,7 +246,7 @@ test("[C31] [C32] [C34] two lives never hold a lease at one time, by the holders
   expect(successions).toBeGreaterThan(1000);
 });
 
-test("[C32] [C33] [C36] [C90] nobody is promoted before the timeout without a release, a stepping down or a proof", () => {
+test("[C32] [C33] [C36] [C90] promotion before lease expiry requires a release, a step-down or confirmed fencing", () => {
   let promotions = 0;
   fc.assert(
     fc.property(stories, (story) => {
@@ -257,7 +257,7 @@ test("[C32] [C33] [C36] [C90] nobody is promoted before the timeout without a re
       for (const { atMs, order, after } of appointments(pod)) {
         promotions += 1;
         for (const { n, site, incarnation, untilMs, atMs: renewedMs } of renewals) {
-          // Much may happen in one ms, and what came after the promotion is not about it.
+          // Events can share a millisecond, so use their order to skip renewals after the promotion.
           if (n >= order || untilMs <= atMs) continue;
           const life = pod.lives().find((one) => one.site === site && one.incarnation === incarnation);
           const hasSteppedDown = life?.obeyed.some(
@@ -281,7 +281,7 @@ test("[C32] [C33] [C36] [C90] nobody is promoted before the timeout without a re
   expect(promotions).toBeGreaterThan(500);
 });
 
-test("[C51] [C52] under sync nobody outside the recorded set and the last primary is ever promoted", () => {
+test("[C51] [C52] synchronous replication promotes only the last primary or a member of the recorded sync set", () => {
   let successions = 0;
   fc.assert(
     fc.property(storiesOf(hasSyncSet), (story) => {
@@ -301,7 +301,7 @@ test("[C51] [C52] under sync nobody outside the recorded set and the last primar
   expect(successions).toBeGreaterThan(5);
 });
 
-test("[C80] where the sites decide no lease is ever granted and no epoch is made up", () => {
+test("[C80] the coordinator grants no leases when sites elect the primary", () => {
   let observed = 0;
   fc.assert(
     fc.property(storiesOf(isDecidedBySites), (story) => {
@@ -319,7 +319,7 @@ test("[C80] where the sites decide no lease is ever granted and no epoch is made
   expect(observed).toBeGreaterThan(5);
 });
 
-test("[C89] with stonith nobody succeeds another without its word, its goodbye or the proof", () => {
+test("[C89] with STONITH, failover requires the old primary to step down, release its lease or be confirmed fenced", () => {
   let successions = 0;
   fc.assert(
     fc.property(storiesOf(needsProof), (story) => {

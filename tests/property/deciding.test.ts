@@ -28,7 +28,7 @@ function leadersOf(events: readonly TraceEvent[]): Map<string, Set<string>> {
   return leaders;
 }
 
-/** No site's epoch ever goes back, unless its disk was lost. */
+/** A site's epoch never decreases unless its disk was lost. */
 function expectRisingEpochs(events: readonly TraceEvent[], lostDisks: ReadonlySet<string>): void {
   const latest = new Map<string, number>();
   for (const event of events) {
@@ -52,8 +52,8 @@ const votes = (sites: number, majority: boolean): ClusterPatch => ({
   monitors: { count: sites, quorum: majority ? 2 : 1, majority },
 });
 
-describe("swarms where the sites decide", () => {
-  test("[E132][E137][E138][E144] with the majority rule never two monitors are elected in one epoch, and no epoch goes back", () => {
+describe("failover decided by the sites, under random faults", () => {
+  test("[E132][E137][E138][E144] majority voting elects at most one monitor per epoch, and epochs never decrease", () => {
     let elections = 0;
     for (const seed of seeds) {
       const { sites } = swarmPlan(seed, { preset: "keepalived-pair" }, features);
@@ -68,7 +68,7 @@ describe("swarms where the sites decide", () => {
     expect(elections).toBeGreaterThan(5);
   });
 
-  test("[E133] without the majority rule, and among peers, the ledger balances and one history is left", () => {
+  test("[E133] without majority voting, and with peer failover, the ledger balances and replicas converge", () => {
     let ties = 0;
     for (const seed of seeds) {
       for (const cluster of [votes(2, false), { preset: "keepalived-pair" }]) {

@@ -18,9 +18,9 @@ type Step =
   | { readonly do: "write"; readonly at: Name; readonly by: number }
   | { readonly do: "coordinate" | "settle" | "failover" | "configure" }
   | { readonly do: "wait" | "freeze"; readonly ms: number }
-  /** The primary is cut off and written to until another one reigns: the classic way to lose writes. */
+  /** Writes to an isolated primary and then fails over: the classic way to lose writes. */
   | { readonly do: "isolate primary"; readonly by: number; readonly thaw: boolean }
-  /** One replica misses a write, and then only that one is left: the classic way to promote the wrong site. */
+  /** Leaves reachable only a replica that missed a write: the classic way to promote the wrong site. */
   | { readonly do: "leave the laggard"; readonly by: number }
   | { readonly do: "cut" | "mend"; readonly a: Name | "coordinator"; readonly b: Name };
 
@@ -74,7 +74,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   },
 );
 
-/** What the rules promise about every run, checked while it goes on. */
+/** Checks the engine's invariants as the run proceeds. */
 function createObserver() {
   const logs = new Map<SiteId, LogEntry[]>(names.map((name) => [site(name), []]));
   const chain = new Map<string, string>();
@@ -82,7 +82,7 @@ function createObserver() {
   const acked: { readonly epoch: number; readonly opId: string }[] = [];
   const discarded = new Set<string>();
 
-  /** I3: whoever holds a position holds the same write there, after the same position. */
+  /** I3 (log matching): a position has the same write and the same predecessor at every site. */
   function link(entry: LogEntry, before: LogEntry | undefined): void {
     const place = `${entry.epoch}/${entry.lsn}`;
     const held = `${entry.opId} after ${before?.epoch ?? 0}/${before?.lsn ?? 0}`;
@@ -124,7 +124,7 @@ function createObserver() {
     acked.push({ epoch, opId: answer.opId });
   }
 
-  /** A crash forgets what was on its way to the disk. */
+  /** A crash loses unflushed entries. */
   function forget(name: SiteId, disk: readonly { readonly type: string }[]): void {
     const log: LogEntry[] = [];
     for (const record of disk as readonly import("@/lib/engine/types").JournalRecord[]) {
@@ -137,11 +137,14 @@ function createObserver() {
   return { onOutput, forget, logs, acked, discarded };
 }
 
-/** Promotes as the coordinator's rules allow: after the lease, and only who holds every acknowledged write. */
+/** Models the coordinator's failover: waits for lease expiry, then promotes the most advanced eligible site. */
 function createOperator(world: World) {
   let former = world.view().primary;
 
-  /** Quorum commit: the last primary, or whom enough voters that have given up the reign do not outrank. */
+  /**
+   * Quorum commit: a site is eligible if it was the last primary, or if enough voters have seen the new view and are
+   * not ahead of it.
+   */
   function mayBeAny(name: SiteId): boolean {
     const voters = world.recorded();
     const { cluster, number } = world.view();
@@ -163,7 +166,7 @@ function createOperator(world: World) {
     return name === former || world.recorded().includes(name);
   }
 
-  /** Asks everybody for their positions first, as a vacant view does, where the rule needs them. */
+  /** Publishes a view without a primary to collect log positions, if the sync rule needs them. */
   function vacate(): void {
     const { cluster } = world.view();
     if (!hasSyncSet(cluster) || cluster.sync.rule === "first") return;
@@ -260,7 +263,7 @@ function play(steps: readonly Step[], cluster: Partial<Cluster>) {
         world.change({});
         break;
       case "crash":
-        // "Received" survives the crash of a process, and is lost with its machine: that would be two losses.
+        // Received data survives a process crash. Losing the machine too would be a second failure.
         if (cluster.ack === "remote-write") world.flush(one.at);
         world.crash(one.at);
         observer.forget(site(one.at), world.host(one.at).disk);
@@ -295,7 +298,7 @@ function play(steps: readonly Step[], cluster: Partial<Cluster>) {
   return { world, observer, failOver, down, ids };
 }
 
-/** Everything is healed and restarted, and the cluster gets time and a primary. */
+/** Heals all faults, restarts crashed sites, promotes a primary and lets the cluster settle. */
 function heal({ world, failOver, down }: ReturnType<typeof play>): void {
   world.cuts.clear();
   for (const name of down) world.restart(name);
@@ -317,7 +320,7 @@ const promises: readonly Promised[] = [
 ];
 
 for (const { ack, rule, runs } of promises) {
-  test(`[E1][E12][E25][E41][E50][E68][E90] any weather, ${ack} ${rule}: one primary an epoch, logs that never contradict each other, and all equal in the end`, () => {
+  test(`[E1][E12][E25][E41][E50][E68][E90] random faults, ${ack} ${rule}: one primary per epoch, log matching and convergence`, () => {
     let writes = 0;
     let discards = 0;
     const rules = fc.record({ strict: fc.boolean(), count: fc.constantFrom(1, 2) });
@@ -332,7 +335,7 @@ for (const { ack, rule, runs } of promises) {
         expect(new Set(names.map((name) => world.snapshot(name).dataDigest)).size).toBe(1);
         const surviving = new Set<string>(logs[0]);
         for (const { opId } of observer.acked) {
-          // Synchronous: nothing acknowledged is lost. Else what is lost, a site has shown as lost.
+          // Synchronous modes lose no acknowledged write. Otherwise, every lost write must be reported as discarded.
           const isSync = hasSyncSet(world.view().cluster);
           const isKept = surviving.has(opId) || (!isSync && observer.discarded.has(opId));
           expect(isKept, `acknowledged ${opId}`).toBe(true);

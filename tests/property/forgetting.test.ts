@@ -73,7 +73,7 @@ function podOf(tombstoneMs: Cluster["repair"]["tombstoneMs"], order: LwwOrder, s
   );
 }
 
-/** Plays the events, and calls `look` after each. */
+/** Applies the events, calling `check` after each. */
 function play(pod: Pod, events: readonly Event[], look: () => void): void {
   const down = new Set<Name>();
   for (const event of events) {
@@ -93,7 +93,7 @@ function play(pod: Pod, events: readonly Event[], look: () => void): void {
   for (const id of down) pod.restart(id);
 }
 
-/** What is shown although a deletion had seen it: under `lww-hlc` that deletion always wins. */
+/** Values still visible despite a causally later delete, which must always win under `lww-hlc`. */
 function zombiesAt(pod: Pod, id: Name): readonly string[] {
   const { keys, seen } = pod.snapshot(id);
   const appended = pod.traced.flatMap(({ event }) => (event.kind === "append" ? [event] : []));
@@ -108,7 +108,7 @@ function zombiesAt(pod: Pod, id: Name): readonly string[] {
 }
 
 describe.each(["time", "couchbase", "cosmos", "active-directory"] as const)("lww by %s", (order) => {
-  test("[M80][M81][M83] however sites are cut off, stopped and replaced, nothing comes back and nobody sees a deletion forgotten", () => {
+  test("[M80][M81][M83] collecting stable tombstones never resurrects or changes data under partitions, crashes and lost disks", () => {
     fc.assert(
       fc.property(script, fc.nat(), (events, seed) => {
         const pod = podOf("stable", order, seed);
@@ -139,7 +139,7 @@ describe.each(["time", "couchbase", "cosmos", "active-directory"] as const)("lww
   });
 });
 
-/** Somebody is out of touch for less than the grace, works on, and is back for long enough to be told. */
+/** A site is offline for less than the grace period while writes continue, then has time to catch up. */
 type Absence = {
   readonly kind: "isolate" | "crash";
   readonly site: Name;
@@ -164,7 +164,7 @@ function eventsOf({ kind, site: at, meanwhile }: Absence, awayMs: number): reado
   ];
 }
 
-test("[M85] nothing comes back where nobody is away for longer than deletions are remembered", () => {
+test("[M85] no data is resurrected if every outage is shorter than the tombstone grace period", () => {
   fc.assert(
     fc.property(
       fc.array(fc.tuple(absence, fc.integer({ min: 10, max: graceMs - 1000 })), { maxLength: 6 }),
@@ -185,7 +185,7 @@ test("[M85] nothing comes back where nobody is away for longer than deletions ar
   );
 });
 
-test("[M85] however long they are away, in the end all sites hold the same", () => {
+test("[M85] replicas converge after outages of any length", () => {
   fc.assert(
     fc.property(script, fc.nat(), (events, seed) => {
       const pod = podOf(graceMs, "time", seed);
@@ -198,7 +198,7 @@ test("[M85] however long they are away, in the end all sites hold the same", () 
   );
 });
 
-/** It depends on the order of its arguments and on the past, and stops at times. */
+/** A deliberately bad merge function: non-commutative, dependent on the ancestor, and sometimes throwing. */
 const code = `function merge(a, b, before) {
   if (a === 7) throw new Error("seven");
   if (typeof a === "number") return 3 * a + b - before;
@@ -207,7 +207,7 @@ const code = `function merge(a, b, before) {
 }`;
 const rules = [{ key: "*", rule: "code" as const, code }];
 
-test("[M44][M45] whatever a function does, sites with the same writes show the same, whoever was away, came back late or forgot", async () => {
+test("[M44][M45] sites with the same writes agree under a bad merge function, despite outages and tombstone collection", async () => {
   await openForRules(rules);
   fc.assert(
     fc.property(script, fc.nat(), (events, seed) => {
@@ -226,7 +226,7 @@ test("[M44][M45] whatever a function does, sites with the same writes show the s
         }
       };
       pod.weather({ lossPct: 20, duplicatePct: 20, reorder: true });
-      // What was on its way from a disk that burnt is another matter (M45).
+      // Keep the disks: in-flight writes from a lost disk are a separate case (M45).
       const kept = events.map((one) => (one.do === "restart" ? { ...one, disk: "kept" as const } : one));
       play(pod, kept, look);
       pod.weather({ lossPct: 0 });

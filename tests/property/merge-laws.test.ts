@@ -12,7 +12,7 @@ import { type TestSite, testSite } from "../unit/merge/pod";
 
 const key = fc.constantFrom("a", "b");
 const scalar = fc.constantFrom<string | number | null>("x", "y", 1, 2, null);
-/** Few keys, few values, every data type on every key: conflicts of value and of type are the rule. */
+/** Few keys and values, with every data type on every key, so that value and type conflicts are common. */
 const write: fc.Arbitrary<WriteOperation> = fc.oneof(
   fc.record({ f: fc.constant("put" as const), key, value: scalar }),
   fc.record({ f: fc.constant("delete" as const), key }),
@@ -31,7 +31,7 @@ const write: fc.Arbitrary<WriteOperation> = fc.oneof(
   fc.record({ f: fc.constant("erase" as const), key, at: fc.nat(6), length: fc.nat(3) }),
 );
 const site = fc.nat(2);
-/** Clocks tie often and go back. */
+/** Timestamps often tie or go backwards. */
 const wall = fc.integer({ min: 0, max: 5 });
 
 const step = fc.oneof(
@@ -61,7 +61,7 @@ const rules: readonly AppRule[] = [
   { key: "b", rule: "union" },
   { key: "*", field: "f", rule: "latest" },
 ];
-/** It depends on the order of its arguments, adds up nothing, and stops at times. */
+/** A deliberately bad merge function: non-commutative, non-additive, and sometimes throwing. */
 const code = `function merge(a, b, before) {
   if (a === 1) throw new Error("one");
   if (typeof a === "number") return 3 * a + b - before;
@@ -102,7 +102,7 @@ function perform(pod: readonly TestSite[], one: Step): TestSite {
       };
       at(one.site).write(one.op, one.wall, one.served, context[one.read]);
     } catch (error) {
-      // The serving rule refused it, which must leave no trace; anything else is a bug.
+      // A rejection by the serving rule is expected and must have no effect. Any other error is a bug.
       if (
         !/^(WRONG_TYPE|CAS_MISMATCH|SIBLINGS|TOO_MANY_SIBLINGS|RIGHTS_EXHAUSTED|UNSUPPORTED|REVISION_CONFLICT)/.test(
           String((error as Error).message),
@@ -124,7 +124,7 @@ function perform(pod: readonly TestSite[], one: Step): TestSite {
 const steps = fc.array(step, { minLength: 1, maxLength: 50 });
 const runs = { numRuns: 400 };
 
-test("[M8] equal seen vectors mean equal data under every rule, however writes and copies travelled", () => {
+test("[M8] equal seen vectors imply equal data under every rule, for any delivery of writes and snapshots", () => {
   fc.assert(
     fc.property(steps, lww, anyRules, (script, axis, ruled) => {
       const pod = newPod(axis, ruled);
@@ -146,7 +146,7 @@ test("[M8] equal seen vectors mean equal data under every rule, however writes a
   );
 });
 
-test("[M4] at every site the hybrid clock is not behind any write it has seen, nor is its past", () => {
+test("[M4] a site's hybrid clock and causal past cover every write it has seen", () => {
   fc.assert(
     fc.property(steps, (script) => {
       const pod = newPod();
@@ -165,7 +165,7 @@ test("[M4] at every site the hybrid clock is not behind any write it has seen, n
   );
 });
 
-test("[M8] merging copies is commutative, associative and idempotent under every rule", () => {
+test("[M8] merging snapshots is commutative, associative and idempotent under every rule", () => {
   fc.assert(
     fc.property(steps, lww, anyRules, (script, axis, ruled) => {
       const pod = newPod(axis, ruled);
@@ -187,7 +187,7 @@ test("[M8] merging copies is commutative, associative and idempotent under every
   );
 });
 
-test("[M8] a store installed from a copy goes on like the one it was copied from", () => {
+test("[M8] a store restored from a snapshot evolves like the original", () => {
   fc.assert(
     fc.property(steps, steps, lww, anyRules, (before, after, axis, ruled) => {
       const pod = newPod(axis, ruled);
@@ -206,8 +206,8 @@ test("[M8] a store installed from a copy goes on like the one it was copied from
   );
 });
 
-test("[M19] what all rules agree on is what each would hold by itself", () => {
-  // A rule of the application about a field that no record has: it changes nothing, but no key may be agreed on.
+test("[M19] state shared between merge rules equals the state each would compute separately", () => {
+  // An application rule for a non-existent field changes no values but disables state sharing.
   const idle: readonly AppRule[] = [{ key: "*", field: "no such field", rule: "latest" }];
   const kept = ({ store }: TestSite) =>
     store.receipts().flatMap((each) => (each.merge === "app" ? [] : [canonicalJson(each)]));
@@ -235,7 +235,7 @@ test("[M19] what all rules agree on is what each would hold by itself", () => {
   expect(agreed).toBeGreaterThan(100);
 });
 
-test("[M8] a version that comes after two that have read it is their common past, though they were merged without it", () => {
+test("[M8] a late-arriving version becomes the common ancestor of two descendants that were merged without it", () => {
   const pod = newPod(undefined, functions);
   const written = (site: number, op: WriteOperation, read: "nothing" | "elsewhere") =>
     digests(perform(pod, { do: "write", site, op, wall: 0, served: "lww", read }).store);

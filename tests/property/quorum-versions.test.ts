@@ -6,7 +6,7 @@ import type { Version } from "../../lib/protocol/site/quorum";
 
 const sites = ["mumbai", "pune", "delhi"] as readonly string[] as readonly SiteId[];
 
-/** Few stamps, few values, few sites: ties of every depth are the rule. An id is one write's alone. */
+/** Few timestamps, values and sites, so that ties are common at every level. Distinct writes have distinct ids. */
 const version: fc.Arbitrary<Version> = fc
   .record({
     stamp: fc.constantFrom(1, 1.5, 2),
@@ -28,8 +28,8 @@ const version: fc.Arbitrary<Version> = fc
   }));
 
 /**
- * Up to six writes of one key, each by one of three sites that had read some of the earlier ones; with a write
- * it has read the earlier ones of the same site, which travel with it.
+ * Up to six writes to one key from three sites, each having read some earlier writes. Reading a write implies reading
+ * its site's earlier writes.
  */
 const history: fc.Arbitrary<readonly Version[]> = fc
   .array(fc.record({ made: version, read: fc.array(fc.nat(5), { maxLength: 3 }) }), {
@@ -50,7 +50,7 @@ const history: fc.Arbitrary<readonly Version[]> = fc
     return made;
   });
 
-test("[E166] which version stays is a total order: every two are told apart, and no three go round in a circle", () => {
+test("[E166] version comparison is a total order", () => {
   fc.assert(
     fc.property(version, version, version, (a, b, c) => {
       expect(Math.sign(compareVersions(a, b))).toBe(0 - Math.sign(compareVersions(b, a)) + 0);
@@ -63,7 +63,7 @@ test("[E166] which version stays is a total order: every two are told apart, and
 });
 
 test.each(["lww", "siblings"] as const)(
-  "[E166] [E186] so taking versions in is commutative, associative and idempotent under %s",
+  "[E166] [E186] joining versions is commutative, associative and idempotent under %s",
   (rule) => {
     const idsOf = (versions: readonly Version[]) => versions.map(({ opId }) => opId);
     fc.assert(

@@ -9,8 +9,8 @@ import { openForRules } from "../../lib/sandbox/for-rules";
 import { exchange, type TestSite, testSite } from "../unit/merge/pod";
 
 /**
- * Nothing here is concurrent once the cities have forked: each write is made where all that came before it has
- * arrived, by somebody who has read the key. If it hears ok, every city shows what the operation means.
+ * After an initial phase of concurrent writes, each write is made by a client that has read the key at a fully
+ * synchronised site. If it is acknowledged, every site must show its sequential result.
  */
 const key = "it";
 const element = fc.constantFrom<Json>("milk", "eggs", "tea", 3);
@@ -47,7 +47,7 @@ const ops: Readonly<Record<WriteOperation["f"], fc.Arbitrary<WriteOperation>>> =
     length: fc.integer({ min: 1, max: 3 }),
   }),
 };
-/** Mostly the operations of one kind of data, so that they mean something to each other. */
+/** Most runs use the operations of one data type, so that they interact. */
 const kinds = [
   ["put", "cas", "delete"],
   ["increment", "reserve", "delete"],
@@ -57,7 +57,7 @@ const kinds = [
   Object.keys(ops),
 ] as const as readonly (readonly WriteOperation["f"][])[];
 
-/** Of a fork it keeps one side; the next write, made by somebody who has read that, counts whole. */
+/** Keeps one side of a conflict. A later write that has read the result must take full effect. */
 const written: readonly AppRule[] = [{ key, rule: "code", code: "function merge(a, b) { return b; }" }];
 beforeAll(() => openForRules(written));
 
@@ -76,7 +76,7 @@ const story = fc.constantFrom(...kinds).chain((some) => {
   const served = fc.constantFrom(...mergeRules);
   return fc.record({
     lww: fc.record({ order: fc.constantFrom(...lwwOrderNames), unit: fc.constantFrom("key", "field") }),
-    /** Writes at once in several cities, and what was in force then. */
+    /** The concurrent phase; `before` is its merge configuration. */
     fork: fc.array(fc.record({ site, op, isTold: fc.boolean() }), { maxLength: 8 }),
     before: fc.record({ served, rules: fc.constantFrom(...ruleSets) }),
     now: fc.record({ served, rules: fc.constantFrom(...ruleSets) }),
@@ -91,7 +91,7 @@ const refusals =
 
 const isDocument = (rule: MergeRule) => rule === "crdt" || rule === "bounded";
 
-/** What was written, or why it was refused. */
+/** Returns null if the write succeeds, or the rejection message. */
 function attempt(at: TestSite, op: WriteOperation, wall: number, served: MergeRule): string | null {
   try {
     at.write(op, wall, served, at.store.context(op.key));
@@ -107,7 +107,7 @@ function play({ lww, fork, before, now, isKept, line }: Story): void {
   const pod = ["pune", "lima", "oslo"].map((name, index) => testSite(name, index, 1, lww)) as TestSite[];
   const rule = isKept ? now : before;
   for (const { store } of pod) store.setAppRules(rule.rules);
-  // Clocks are right, and tell whole seconds apart.
+  // No clock skew, and writes are a second apart because some orders compare whole seconds.
   let wall = 0;
   for (const one of fork) {
     wall += 1000;
@@ -129,22 +129,22 @@ function play({ lww, fork, before, now, isKept, line }: Story): void {
     const told = `${canonicalJson(op)} in ${at.id} upon ${canonicalJson(held)}: ${refusal ?? "ok"}`;
     if (refusal === null) {
       expect(meant.ok, told).toBe(true);
-      // A deletion ends one branch of edits, and the next one is shown.
+      // Deleting the winning revision exposes the next branch.
       const after = (meant.ok ? meant.value?.value : null) ?? conflicts[0] ?? null;
-      // Where a document got several types of data at once, the last part taken of one lets the next be seen.
+      // If a key holds several types concurrently, emptying one exposes the next.
       const next = at.store.read(now.served, key);
       const isNext = after === null && op.f !== "delete" && isDocument(now.served) && next.type !== type;
       expect(shown, told).toEqual(pod.map(() => (isNext ? next.value : after)));
     } else {
       expect(shown, told).toEqual(pod.map(() => held));
-      // Whoever has read the key is refused for what it holds, and for nothing else.
+      // A client that has read the key is rejected only if the operation is invalid for its value.
       const isSettled = !isApart && now.served !== "bounded";
       if (isSettled) expect(meant.ok, told).toBe(false);
     }
   }
 }
 
-test.each(mergeRules)("[M25] %s: what heard ok has its effect in every city", (served) => {
+test.each(mergeRules)("[M25] %s: an acknowledged sequential write takes effect at every site", (served) => {
   fc.assert(
     fc.property(story, (one) => play({ ...one, now: { ...one.now, served } })),
     { numRuns: 300 },

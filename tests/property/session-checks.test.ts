@@ -4,7 +4,7 @@ import type { CheckOp } from "../../lib/history/checks/record";
 import { checkGuarantee } from "../../lib/history/checks/sessions";
 import { noOrder } from "../../lib/history/checks/version-order";
 
-/** Three sessions on two keys; a read saw any write of its key that had begun, or none. */
+/** Three sessions on two keys. Each read returns any earlier write to its key, or nothing. */
 const history = fc
   .array(fc.record({ session: fc.nat(2), key: fc.nat(1), isRead: fc.boolean(), saw: fc.nat(30) }), {
     minLength: 3,
@@ -23,7 +23,7 @@ const history = fc
   });
 
 test.each(["read-your-writes", "writes-follow-reads"] as const)(
-  "%s: versions in blocks demand what each of them would by itself",
+  "%s: block constraints give the same verdict as pairwise constraints",
   (guarantee) => {
     const found = new Map<string, number>();
     fc.assert(
@@ -41,7 +41,7 @@ test.each(["read-your-writes", "writes-follow-reads"] as const)(
   },
 );
 
-test("what a busy key demands grows with its operations, and not with their square", () => {
+test("checking a hot key takes linear, not quadratic, steps", () => {
   const stepsOf = (count: number) => {
     const ops = Array.from({ length: count }, (_, i): CheckOp => {
       const isRead = i % 2 === 1;

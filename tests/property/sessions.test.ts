@@ -36,13 +36,13 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   },
 );
 
-/** One session that goes where it likes, one operation at a time, on a pod with a tree and asynchronous copies. */
+/** Runs one sequential session that moves between sites, on a pod with cascading asynchronous replication. */
 function roam(readFrom: "token" | "local", steps: readonly Step[]) {
   const world = createWorld(names, { readFrom, upstream: { [site("lagos")]: site("delhi") } });
   const tokens = createSessionTokens(world.mono);
   let open: { readonly id: OpId; readonly kind: "read" | "write" } | null = null;
   let written = 0;
-  /** The farthest counter value that the session has been shown, since it last had to start again. */
+  /** The highest counter value observed since the session was last reset. */
   let seen = 0;
   const wrong: string[] = [];
   let reads = 0;
@@ -63,7 +63,7 @@ function roam(readFrom: "token" | "local", steps: readonly Step[]) {
   function judge(f: "get" | "increment", outcome: Extract<Outcome, { status: "ok" }>): void {
     const value = Number(outcome.value ?? 0);
     const { position } = tokens.of("c");
-    // A write goes on from whatever survived; from there on the session has seen that history.
+    // A write after failover builds on the surviving history, which becomes the session's new baseline.
     const isOtherHistory = position !== null && outcome.epoch > position.epoch && f === "increment";
     if (f === "get") {
       reads += 1;
@@ -111,7 +111,7 @@ function roam(readFrom: "token" | "local", steps: readonly Step[]) {
       case "crash":
         if (on.host(one.at).engine === null) return;
         on.crash(one.at);
-        // A client whose site crashed gets no answer, and goes on elsewhere.
+        // The client gets no response from a crashed site and continues elsewhere.
         open = null;
         return;
       case "restart":
@@ -133,7 +133,7 @@ function roam(readFrom: "token" | "local", steps: readonly Step[]) {
 
 const runs = fc.array(step, { minLength: 20, maxLength: 120 });
 
-test("[E75] [E76] a roaming session with a token never reads less than it wrote or read before, unless it is told so", () => {
+test("[E75] [E76] a token gives a roaming session read-your-writes and monotonic reads, or SESSION_LOST", () => {
   let reads = 0;
   fc.assert(
     fc.property(runs, (steps) => {
@@ -146,7 +146,7 @@ test("[E75] [E76] a roaming session with a token never reads less than it wrote 
   expect(reads, "the property was about something").toBeGreaterThan(300);
 });
 
-test("without a token the same sessions do go back in time", () => {
+test("without a token the same sessions read older values", () => {
   const violations = fc
     .sample(runs, { numRuns: 300, seed: 5 })
     .filter((steps) => roam("local", steps).wrong.length > 0);

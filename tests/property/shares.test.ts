@@ -14,11 +14,11 @@ import { whatIf } from "@/lib/tools/solo/what-if";
 
 const few = process.env.FAULTLINE_SEEDS === undefined ? 60 : Number(process.env.FAULTLINE_SEEDS);
 
-/** A run of one's own, and stories whose actions are still to come when they are opened. */
+/** The default solo run, and bundled scenarios whose timelines are still pending when opened. */
 const beginnings = ["", "a1-acknowledged-write-lost", "a2-split-brain", "cart-by-rules"] as const;
 const beginning = (id: string) => (scenarioNamed(id)?.scenario ?? firstRun) as Script;
 
-/** What a person does to one city, and perhaps to another; some of it makes no sense, and is refused in words. */
+/** User actions on one or two cities. Some are invalid and must be rejected with a message. */
 const deeds: readonly ((site: SiteId, other: SiteId) => Verb)[] = [
   (site) => ({ do: "crash", site, disk: "kept" }),
   (site) => ({ do: "restart", site }),
@@ -100,7 +100,7 @@ function commandOf(each: Act, desk: SoloDesk): SoloCommand | null {
   }
 }
 
-/** The link that a page makes now, as another page reads it. */
+/** Round-trips the current run through a share link. */
 async function shared(desk: SoloDesk) {
   const { atMs, picture } = desk.state();
   const place = await placeIn(
@@ -116,7 +116,7 @@ const linesOf = (run: ReturnType<typeof createSoloRun>, untilMs: number) =>
 const patienceMs = 60_000 + few * 1000;
 
 test(
-  "whatever was done, and at whichever moment it is shared, a run opens again, is the same, and can be asked what if",
+  "a run shared after any actions reopens with the same trace and supports what-if comparison",
   async () => {
     const story = fc.tuple(fc.constantFrom(...beginnings), fc.array(act, { minLength: 1, maxLength: 10 }));
     await fc.assert(
@@ -146,7 +146,7 @@ test(
         const [theirs, own] = [linesOf(again, headMs), linesOf(desk.run(), headMs)];
         const parted = own.findIndex((line, i) => line !== theirs[i]);
         expect([own[parted], own.length]).toEqual([theirs[parted], theirs.length]);
-        // Files are read as they stand, with nothing put right.
+        // Saved scenarios must be valid as they are, because files are not repaired on load.
         for (const run of [desk.run(), again]) expect(planOf(run.scenario()).ok).toBe(true);
         expect(whatIf(underPreset(scenario, "etcd-raft"), "etcd-raft").ok).toBe(true);
         expect(desk.run().report().scenario).toBe(scenario.name);

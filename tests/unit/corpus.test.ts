@@ -9,9 +9,8 @@ import { checkGuarantee } from "../../lib/history/checks/sessions";
 import { noOrder } from "../../lib/history/checks/version-order";
 
 /**
- * A folder of histories whose verdicts others have established; it is no part of the project, and without it there
- * is nothing to do here. It has `expected.json` with the files it names, `litmus/litmus.json` and
- * `oracle/random-small.jsonl`, in the shapes that each test reads.
+ * An external directory of histories with known verdicts; these tests are skipped without it. It contains
+ * `expected.json` and the files listed there, `litmus/litmus.json` and `oracle/random-small.jsonl`.
  */
 const corpus = process.env.FAULTLINE_CORPUS;
 const read = (file: string) => readFileSync(`${corpus}/${file}`, "utf8");
@@ -41,7 +40,9 @@ function registerOp(
   return { ...common, isRead, version: wid, call, ret: ret ?? Number.POSITIVE_INFINITY };
 }
 
-/** The checks that say otherwise than the corpus; sequential is asked without the help of real time. */
+/**
+ * The checks that disagree with the corpus. Sequential consistency is checked without the linearizability shortcut.
+ */
 function disagreements(ops: readonly CheckOp[], expected: Verdicts): readonly string[] {
   const history: History = { ops: [...ops].sort((a, b) => a.call - b.call), failed: new Set() };
   const linearizable = checkLinearizable(history, 100_000);
@@ -64,7 +65,7 @@ function disagreements(ops: readonly CheckOp[], expected: Verdicts): readonly st
   });
 }
 
-/** A history without reads holds whatever it is asked; `unknown` is a wrong answer here. */
+/** `no-evidence` counts as holding; `unknown` never matches an expected verdict. */
 function isHeld(verdict: string): boolean | null {
   return verdict === "unknown" ? null : verdict !== "violated";
 }
@@ -79,7 +80,7 @@ describe.skipIf(corpus === undefined)("a corpus of histories with known verdicts
     })[];
   };
 
-  test("every linearizability history gets its verdict and a witness, in few steps each", () => {
+  test("every linearizability history gets the expected verdict and a witness within the step budget", () => {
     const listed = JSON.parse(read("expected.json")) as readonly Listed[];
     const wrong: string[] = [];
     for (const { file, expected } of listed) {
@@ -92,14 +93,14 @@ describe.skipIf(corpus === undefined)("a corpus of histories with known verdicts
       }));
       const { verdict, ops: witness, steps } = checkForeign({ ...recorded, ops }, 2_000_000);
       const isRight = isHeld(verdict) === (expected === "ok");
-      // Half a million steps are well below a second, and unlike a second they are the same everywhere.
+      // Half a million steps take well under a second, and a step limit is machine-independent.
       if (!isRight || steps > 500_000 || (verdict === "violated" && witness.length === 0)) wrong.push(file);
     }
     expect(listed.length).toBeGreaterThan(100);
     expect(wrong).toEqual([]);
   });
 
-  test("every classic case gets its verdict under every model", () => {
+  test("every litmus case gets the expected verdict under every consistency model", () => {
     type Case = {
       readonly name: string;
       readonly expected: Verdicts;
@@ -125,7 +126,7 @@ describe.skipIf(corpus === undefined)("a corpus of histories with known verdicts
     expect(wrong).toEqual([]);
   });
 
-  test("every small random history gets the verdicts of brute force", () => {
+  test("verdicts on small random histories match a brute-force oracle", () => {
     type Line = {
       readonly n: number;
       readonly v: Verdicts;

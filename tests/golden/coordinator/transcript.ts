@@ -5,8 +5,8 @@ import { resolveCluster } from "../../../lib/scenario/cluster";
 import { createPod, type Happening, type TestPod } from "../../unit/coordinator/pod";
 
 /**
- * Plays one text file against a coordinator and gives the same text back with what really happened.
- * A block is its commands, a line of four dashes, and the transcript; `#` starts a comment.
+ * Runs a golden file's commands against a coordinator and returns the file with the actual output. Each block has
+ * commands, a `----` line and their output; `#` starts a comment.
  */
 export function replay(text: string): string {
   const player = createPlayer();
@@ -78,7 +78,7 @@ function perform(pod: TestPod, command: string, args: readonly string[], json: s
     case "reset":
       pod.reset();
       return answer(pod);
-    // mumbai's log ends at epoch 1, write 7:  log mumbai 1/7
+    // `log mumbai 1/7`: Mumbai's log ends at epoch 1, LSN 7.
     case "log": {
       const [epoch = 0, lsn = 0] = second.split("/").map(Number);
       pod.life(first).position = { epoch, lsn };
@@ -96,7 +96,7 @@ function perform(pod: TestPod, command: string, args: readonly string[], json: s
     case "hide":
       pod.life(first).hidden = true;
       return [];
-    // pune's stream from mumbai stands:  stream pune mumbai ok
+    // `stream pune mumbai ok`: Pune's replication stream from Mumbai is healthy.
     case "stream":
       pod.life(first).upstream = { site: second as SiteId, ok: args[2] === "ok" };
       return [];

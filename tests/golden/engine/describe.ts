@@ -9,14 +9,14 @@ export function place({ epoch, lsn }: Position): string {
   return `${epoch}/${lsn}`;
 }
 
-/** The line for a message on the wire; none for one write of many. */
+/** Transcript line for a message. Appends of a single bulk (`many`) write are omitted. */
 export function describeSent({ from, to, message }: Sent): readonly string[] {
   const isOneOfMany =
     message.type === "append" && message.entries.length === 1 && message.entries[0]?.opId.startsWith("many:");
   return isOneOfMany ? [] : [`${from} > ${to} ${describeMessage(message)}`];
 }
 
-/** The lines for what an engine did, except what the wire and the disk show anyway. */
+/** Transcript lines for an engine output, other than sends and disk writes. */
 export function describeOutput(at: SiteId, output: EngineOutput): readonly string[] {
   if (output.type === "reply") {
     if (output.opId.startsWith("many:")) return [];

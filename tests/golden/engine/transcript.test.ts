@@ -6,10 +6,8 @@ import { replay } from "./transcript";
 const folder = join(process.cwd(), "tests/golden/engine");
 const stories = readdirSync(folder).filter((name) => name.endsWith(".txt"));
 
-/**
- * `vitest -u` rewrites the files: read the difference, and commit it only if it is what you want.
- */
-test.each(stories)("%s is what really happens", async (name) => {
+/** `vitest -u` rewrites the golden files. Review the diff before committing it. */
+test.each(stories)("replaying %s reproduces the golden transcript", async (name) => {
   const path = join(folder, name);
   await expect(replay(readFileSync(path, "utf8"))).toMatchFileSnapshot(path);
 });

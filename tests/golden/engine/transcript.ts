@@ -5,9 +5,9 @@ import { createWorld, site, type World } from "../../unit/engine/world";
 import { describeOutput, describeSent, place } from "./describe";
 
 /**
- * Plays one text file over a few engines, in memory, with a coordinator that does as it is told, and
- * gives the same text back with what really happened. A block is its commands, a line of four dashes,
- * and the transcript; `#` starts a comment. Blocks of one file follow on each other.
+ * Runs a golden file's commands against in-memory engines with a scripted coordinator, and returns the file with the
+ * actual output. Each block has commands, a `----` line and their output; `#` starts a comment. State carries over
+ * between blocks.
  */
 export function replay(text: string): string {
   const play = createPlayer();
@@ -27,7 +27,7 @@ function createPlayer(): (line: string) => readonly string[] {
   let proposed = "";
   const tell = (lines: readonly string[]) => {
     for (const line of lines) {
-      // Every heartbeat repeats the proposal; only a change is news.
+      // Every heartbeat repeats the proposal, so print only changes.
       if (line.includes(" proposes ") && line === proposed) continue;
       if (line.includes(" proposes ")) proposed = line;
       news.push(`${((world?.mono() ?? 0) / 1000).toFixed(3).padStart(7)} ${line}`);
@@ -50,7 +50,7 @@ function createPlayer(): (line: string) => readonly string[] {
   };
 }
 
-/** One command. Its answer, besides what it made happen. */
+/** Runs one command and returns its direct output. The events it causes are collected separately. */
 function perform(world: World, command: string, args: readonly string[]): readonly string[] {
   const [first = "", second = ""] = args;
   switch (command) {
@@ -121,7 +121,7 @@ function operation(f: string, [key = "", ...values]: readonly string[]): Operati
   }
 }
 
-/** Writes by the thousand, told in one line. */
+/** Issues `count` writes and summarises them in one line. */
 function many(world: World, at: string, count: number): readonly string[] {
   for (let n = 0; n < count; n += 1) {
     world.client(at, { f: "put", key: `k${n % 100}`, value: `${n}` }, `many:${n}`);

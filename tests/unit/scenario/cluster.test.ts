@@ -24,7 +24,7 @@ function refused(patch: unknown, base?: Cluster): { path: string; expected: stri
   return result.error;
 }
 
-test("nothing at all means postgres-async at the pace of a class", () => {
+test("an empty patch resolves to postgres-async with classroom timing", () => {
   expect(resolved({})).toEqual(resolved({ preset: "postgres-async" }));
   expect(resolved({})).toMatchObject({
     mode: "active-passive",
@@ -35,7 +35,7 @@ test("nothing at all means postgres-async at the pace of a class", () => {
   });
 });
 
-test("a mode alone has its own plain defaults", () => {
+test("a mode without a preset uses that mode's defaults", () => {
   expect(resolved({ mode: "active-active" })).toMatchObject({ merge: "lww", ack: "async", route: "local" });
   expect(resolved({ mode: "active-passive" })).toMatchObject({
     route: "primary",
@@ -45,7 +45,7 @@ test("a mode alone has its own plain defaults", () => {
   expect(resolved({ mode: "single" })).toMatchObject({ mode: "single", ack: "async" });
 });
 
-test("axes override the preset one by one, inside an axis too", () => {
+test("a patch overrides individual preset axes, including nested fields", () => {
   const cluster = resolved({
     preset: "postgres-sync",
     sync: { strict: false },
@@ -55,13 +55,13 @@ test("axes override the preset one by one, inside an axis too", () => {
   expect(cluster.detector).toEqual({ kind: "fixed", heartbeatMs: 1000, timeoutMs: 5000 });
 });
 
-test("a running cluster changes only what the patch names", () => {
+test("patching a running cluster changes only the given axes", () => {
   const base = resolved({ preset: "postgres-async", readFrom: "primary", detector: { timeoutMs: 6000 } });
   expect(resolved({ ack: "sync" }, base)).toEqual({ ...base, ack: "sync" });
   expect(resolved({ preset: "yjs" }, base)).toEqual(resolved({ preset: "yjs" }));
 });
 
-test("a change of mode keeps the class's pace and drops what the new mode cannot do", () => {
+test("a mode change keeps detector timing and resets unsupported axes", () => {
   const base = resolved({ preset: "postgres-sync", detector: { heartbeatMs: 500, timeoutMs: 2000 } });
   expect(resolved({ mode: "active-active", merge: "crdt" }, base)).toMatchObject({
     mode: "active-active",
@@ -71,7 +71,7 @@ test("a change of mode keeps the class's pace and drops what the new mode cannot
   });
 });
 
-test("combinations that no system could run are refused with the reason", () => {
+test("invalid combinations are rejected with a reason", () => {
   expect(refused({ preset: "postgres" })).toEqual({
     path: "$.preset",
     expected: expect.stringContaining(presets.map(({ name }) => name).join(", ")),
@@ -95,12 +95,12 @@ test("combinations that no system could run are refused with the reason", () => 
   expect(tooShort).toMatchObject({ ok: false, error: { path: "$.detector.timeoutMs" } });
 });
 
-test("a cluster without fences is allowed: that is a lesson", () => {
+test("fencing can be disabled, and axes unused by the mode are retained", () => {
   expect(resolved({ fencing: [] })).toMatchObject({ failover: "lease", fencing: [] });
   expect(resolved({ mode: "active-passive", merge: "crdt" }).merge).toBe("crdt");
 });
 
-test("every preset resolves to a cluster the wire accepts, and explains itself", () => {
+test("every preset resolves to a valid cluster and has documentation and sources", () => {
   expect(presets.map(({ name }) => name)).toEqual([...new Set(presets.map(({ name }) => name))]);
   for (const preset of presets) {
     const cluster = resolved({ preset: preset.name });
@@ -116,7 +116,7 @@ test("every preset resolves to a cluster the wire accepts, and explains itself",
   }
 });
 
-test("the built-in cities are real places, each with its own name, on every inhabited continent", () => {
+test("built-in cities have unique ids and names and plausible coordinates", () => {
   expect(cities.length).toBeGreaterThanOrEqual(60);
   expect(new Set(cities.map(({ id }) => id)).size).toBe(cities.length);
   expect(new Set(cities.map(({ city }) => city)).size).toBe(cities.length);

@@ -51,7 +51,7 @@ const refused: readonly (readonly [ClusterPatch, path: string, why: RegExp])[] =
   ],
 ];
 
-test("what no system could run is refused, naming the axis and the reason", () => {
+test("an invalid combination is rejected with its axis and reason", () => {
   for (const [patch, path, why] of refused) {
     const told = refusal(patch);
     expect([patch, told?.[0]]).toEqual([patch, path]);
@@ -59,7 +59,7 @@ test("what no system could run is refused, naming the axis and the reason", () =
   }
 });
 
-test("[M86] deletions are forgotten after a time only where a rule keeps them by itself", () => {
+test("[M86] timed tombstone expiry is accepted only for merge rules that support it", () => {
   for (const merge of ["crdt", "bounded", "revision-tree"] as const) {
     const cluster = { mode: "active-active", merge } as const;
     const told = refusal({ ...cluster, repair: { tombstoneMs: 30_000 } });
@@ -75,14 +75,14 @@ test("[M86] deletions are forgotten after a time only where a rule keeps them by
   expect(changed.ok ? null : changed.error.path).toBe("$.merge");
 });
 
-test("a decider that grants no leases takes from the default fencing what it can have", () => {
+test("a failover method without leases keeps only the default fencing it supports", () => {
   const votes = resolveCluster({ mode: "active-passive", failover: "votes" });
   expect(votes.ok && votes.value.fencing).toEqual(["epoch"]);
   const lease = resolveCluster({ mode: "active-passive" });
   expect(lease.ok && lease.value.fencing).toEqual(["lease-request", "epoch"]);
 });
 
-test("a pod must have the sites that its cluster counts on, from the start and after every change", () => {
+test("a pod must have the sites its cluster requires, initially and after each reconfiguration", () => {
   const [mumbai, pune, lima] = ["mumbai", "pune", "lima"].map((name) => siteIdSchema.parse(name));
   if (mumbai === undefined || pune === undefined || lima === undefined) throw new Error("three sites");
   const ask = (patch: ClusterPatch, sites = [mumbai, pune]) => {

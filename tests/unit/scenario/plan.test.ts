@@ -11,7 +11,7 @@ const refusal = (change: object) => {
   return plan.ok ? null : `${plan.error.path}: ${plan.error.expected}`;
 };
 
-test("what a scenario leaves out has the contract's defaults, and the timeline is put in order", () => {
+test("omitted fields get defaults, and the timeline is sorted", () => {
   const plan = planOf({
     ...plain,
     timeline: [
@@ -32,7 +32,7 @@ test("what a scenario leaves out has the contract's defaults, and the timeline i
   });
 });
 
-test("a site of one's own needs a place on the map", () => {
+test("a custom site needs valid coordinates, and reserved ids are rejected", () => {
   expect(refusal({ sites: [{ id: "atlantis", city: "Atlantis", lat: 0, lon: 0 }] })).toBeNull();
   expect(refusal({ sites: [{ id: "atlantis", city: "Atlantis", lat: 99, lon: 0 }] })).toBe(
     "$.sites[0].lat: found 99, expected at most 90",
@@ -40,7 +40,7 @@ test("a site of one's own needs a place on the map", () => {
   expect(refusal({ sites: ["edge"] })).toMatch(/^\$\.sites\[0\]: /);
 });
 
-test("each configure must lead on from the one before", () => {
+test("each configure is validated against the preceding configuration", () => {
   const configure = (atMs: number, cluster: object) => ({ atMs, do: "configure", cluster });
   const toMany = configure(100, { mode: "active-active" });
   expect(refusal({ timeline: [configure(100, { ack: "sync" })] })).toBeNull();
@@ -49,7 +49,7 @@ test("each configure must lead on from the one before", () => {
   );
 });
 
-test("a node may be named once in a partition, and a link needs two ends", () => {
+test("verbs reject duplicate nodes, self-links and unknown sites", () => {
   const at = (verb: object) => refusal({ timeline: [{ atMs: 1, ...verb }] });
   expect(at({ do: "partition", groups: [["pune", "coordinator"], ["edge"]] })).toBeNull();
   expect(at({ do: "partition", groups: [["pune"], ["pune"]] })).toMatch(/^\$\.timeline\[0\]\.groups: /);
@@ -62,7 +62,7 @@ test("a node may be named once in a partition, and a link needs two ends", () =>
   );
 });
 
-test("a value that fits no shape is told of those it is nearest to", () => {
+test("a value that matches no union branch reports the closest branches", () => {
   expect(refusal({ network: { delayMs: "far" } })).toBe(
     '$.network.delayMs: expected number, found string, or expected "geographic"',
   );
@@ -74,7 +74,7 @@ test("a value that fits no shape is told of those it is nearest to", () => {
   );
 });
 
-test("what was given is named short, on one line, and only where a name, a number or a switch stands", () => {
+test("errors quote only scalar values, truncated to one short line", () => {
   expect(refusal({ sites: ["atlantis"] })).toMatch(
     /^\$\.sites\[0\]: found atlantis, expected a built-in city/,
   );
@@ -85,7 +85,7 @@ test("what was given is named short, on one line, and only where a name, a numbe
   expect(jsonPath(["a", 0, "b c"])).toBe('$.a[0]["b c"]');
 });
 
-test("expectations compare contents; a metric without a value meets no bound", () => {
+test("expectations use deep equality, and a null metric fails every bound", () => {
   const metrics = { lostWrites: 2, nines: null } as Metrics;
   const state = (x: unknown): FinalState => ({
     ...{ role: "replica", epoch: 2, position: { epoch: 2, lsn: 9 } },

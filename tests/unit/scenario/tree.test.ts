@@ -8,12 +8,12 @@ const tree = (...edges: readonly (readonly [string, string | null])[]) =>
   Object.fromEntries(edges.map(([child, from]) => [site(child), from === null ? null : site(from)]));
 const sites = ["mumbai", "pune", "delhi", "lagos"].map(site);
 
-test("a tree of upstreams is accepted, also where it is deep and names the primary's own place", () => {
+test("a replication tree may be deep and may list the primary as its root", () => {
   expect(whyNoTree(tree(["mumbai", null], ["delhi", "pune"], ["lagos", "delhi"]), sites)).toBeNull();
   expect(whyNoTree({}, sites)).toBeNull();
 });
 
-test("sites that follow each other in a circle, or themselves, or strangers, are refused with the reason", () => {
+test("cycles, self-references and unknown upstreams are rejected with a reason", () => {
   expect(whyNoTree(tree(["delhi", "delhi"]), sites)).toBe(
     "expected every chain of upstreams to end at the primary: delhi follows delhi, which forms a cycle",
   );
@@ -23,7 +23,7 @@ test("sites that follow each other in a circle, or themselves, or strangers, are
   expect(whyNoTree(tree(["delhi", "osaka"]), sites)).toContain("osaka is not in the cluster");
 });
 
-test("a scenario with upstreams that are no tree is refused at its own path", () => {
+test("an invalid replication tree in a scenario is reported with its JSON path", () => {
   const scenario = (cluster: object, later?: object) => ({
     name: "tree",
     durationMs: 1000,

@@ -8,7 +8,7 @@ import { type Home, wayOf } from "../../../lib/scenario/ways";
 const [mumbai, pune, lima] = ["mumbai", "pune", "lima"] as SiteId[] as [SiteId, SiteId, SiteId];
 const people = (id: SiteId, isSite = true): Home => ({ id, isSite, distanceMs: () => 90 });
 
-/** The way from a home to a site and back, after these verbs: its delays, or `null` where nothing gets through. */
+/** Request and response delays between a client and a site after these faults; null for a blocked direction. */
 function way(home: Home, site: SiteId, ...verbs: object[]) {
   const faults = verbs.reduce<typeof noFaults>((before, raw) => {
     const verb = verbSchema.parse(raw);
@@ -23,7 +23,7 @@ function way(home: Home, site: SiteId, ...verbs: object[]) {
 
 const slow = { do: "link", from: "mumbai", to: "pune", delayMs: 40 };
 
-test("in the own city a way takes 1 ms; to another it is the link between the two, each direction for itself", () => {
+test("a local path takes 1 ms, and a remote path follows the inter-site link in each direction", () => {
   expect(way(people(mumbai), mumbai, slow)).toEqual([1, 1]);
   expect(way(people(mumbai), pune, { ...slow, oneWay: true })).toEqual([40, 0]);
   expect(way(people(mumbai), pune, { do: "cut", from: "pune", to: "mumbai", oneWay: true })).toEqual([
@@ -32,14 +32,14 @@ test("in the own city a way takes 1 ms; to another it is the link between the tw
   ]);
 });
 
-test("people of a city without a site are as far away as it lies, and only the edge's faults reach them", () => {
+test("clients in a city without a site have geographic latency and are affected only by edge faults", () => {
   expect(way(people(lima, false), pune, slow)).toEqual([90, 90]);
   expect(way(people(lima, false), pune, { do: "link", from: "edge", to: "pune", delayMs: 5 })).toEqual([
     95, 95,
   ]);
 });
 
-test("a city that is cut off from the world serves its own people, and only them", () => {
+test("an isolated site is reachable only by its local clients", () => {
   const isolate = { do: "isolate", site: "mumbai" };
   expect(way(people(mumbai), mumbai, isolate)).toEqual([1, 1]);
   expect(way(people(mumbai), pune, isolate)).toEqual([null, null]);
@@ -48,7 +48,7 @@ test("a city that is cut off from the world serves its own people, and only them
   expect(way(people(pune), mumbai, isolate, { do: "mend", from: "pune", to: "mumbai" })).toEqual([0, 0]);
 });
 
-test("who cuts the edge from a site by hand cuts off its own people, too, whether it is isolated or not", () => {
+test("cutting a site from the edge also blocks its local clients, with or without isolation", () => {
   const [isolate, cut] = [
     { do: "isolate", site: "mumbai" },
     { do: "cut", from: "edge", to: "mumbai" },

@@ -13,7 +13,7 @@ import {
 } from "@/lib/tools/export/formats";
 import { readEdn } from "@/lib/tools/reading/edn";
 
-/** Three cities write and read one register; the first one crashes, or is only slow to tell the others. */
+/** Records three sites reading and writing one register over slow links, while the first crashes and restarts. */
 function record(preset: string, more: object = {}): Recording {
   const sites = ["frankfurt", "lagos", "tokyo"];
   const plan = planOf({
@@ -41,8 +41,8 @@ function record(preset: string, more: object = {}): Recording {
 const recording = record("postgres-async");
 
 /**
- * A file as ShiViz opens it: the first line is the pattern of an event, which has to fill whole lines; the second is
- * the pattern of what parts several runs; the rest is the log, without the space around it.
+ * Parses a file as ShiViz does: line 1 is the event pattern, which must match whole lines; line 2 is the execution
+ * delimiter; the rest, trimmed, is the log.
  */
 function openedInShiviz(file: string) {
   const [pattern = "", parting = "", ...lines] = file.split("\n");
@@ -59,7 +59,7 @@ function openedInShiviz(file: string) {
   }));
 }
 
-test("ShiViz: with no settings it finds every event, and each clock counts events that the log has, though a tab's last ones are missing", () => {
+test("ShiViz: every event parses, and vector clocks stay consistent when events are missing", () => {
   const last = recording.events.findLast(({ site, kind }) => site === "lagos" && kind === "send");
   const events = recording.events.filter(
     (event) => event !== last && !(event.site === "lagos" && event.e === 9),
@@ -78,7 +78,7 @@ test("ShiViz: with no settings it finds every event, and each clock counts event
   expect(unknown).toEqual([]);
 });
 
-test("Jepsen: its checkers judge the file as ours judge the run", () => {
+test("Jepsen: an exported history gets the linearizability verdict expected of its run", () => {
   const verdict = (text: string) => {
     const read = readHistories(text);
     if (!read.ok) throw new Error(read.error);
@@ -88,7 +88,7 @@ test("Jepsen: its checkers judge the file as ours judge the run", () => {
   expect(verdict(jepsenOf(record("etcd-raft", { cluster: { preset: "etcd-raft" } })))).toBe("holds");
 });
 
-test("Jepsen: whatever clients do to a key comes back, with the key where Jepsen looks for it", () => {
+test("Jepsen: every operation type round-trips, with keys encoded as map entries", () => {
   const deeds = [
     ...[
       { f: "put", key: "seat", value: "Ann" },
@@ -128,12 +128,12 @@ test("Jepsen: whatever clients do to a key comes back, with the key where Jepsen
     new Set(["cas-register", "counter", "set", "key-value"]),
   );
   expect(lines.filter(({ verdict }) => verdict !== "holds")).toEqual([]);
-  // `jepsen.independent` knows a key by the class of the value alone.
+  // `jepsen.independent` recognises a keyed value only by its class.
   const values = text.split("\n").filter((line) => line.includes(":process 0"));
   expect(values.filter((line) => !line.includes(':value #clojure.lang.MapEntry["'))).toEqual([]);
 });
 
-test("Jepsen: values that were kept side by side come back, and are no register's to either", () => {
+test("Jepsen: siblings round-trip and violate linearizability, as in the native trace", () => {
   const put = (site: string, value: string) => ({
     session: site,
     site,
@@ -156,7 +156,7 @@ test("Jepsen: values that were kept side by side come back, and are no register'
   }
 });
 
-test("Jepsen: a process does one thing at a time and ends when it does not know what came of it", () => {
+test("Jepsen: a process has one pending operation at most and retires after an unknown outcome", () => {
   const read = readEdn(jepsenOf(record("postgres-async", { timeoutMs: 350 })));
   if (!read.ok) throw new Error(read.error);
   const lines = read.value.values.map(({ value }) => value as Readonly<Record<string, unknown>>);
@@ -175,7 +175,7 @@ test("Jepsen: a process does one thing at a time and ends when it does not know 
   );
 });
 
-test("CSV: a spreadsheet finds every operation in a row of its own, knows its letters, and runs no formula of a student's", () => {
+test("CSV: has one row per operation, a UTF-8 byte order mark and escaped formulas", () => {
   const table = operationsCsv(recording);
   expect(new TextEncoder().encode(table).slice(0, 3)).toEqual(Uint8Array.of(0xef, 0xbb, 0xbf));
   const rows = rowsOf(table.slice(1));
@@ -186,7 +186,7 @@ test("CSV: a spreadsheet finds every operation in a row of its own, knows its le
   expect(rows.find(([, session]) => session === "ann")?.slice(4, 6)).toEqual(['a "key"', "'=1,\n2"]);
 });
 
-test("Perfetto: what begins also ends, on a process that has a name", () => {
+test("Perfetto: every slice ends and belongs to a named process", () => {
   type Slice = {
     ph: string;
     id?: string;
@@ -209,12 +209,12 @@ test("Perfetto: what begins also ends, on a process that has a name", () => {
   expect(traceEvents.filter(({ ph, dur = -1 }) => ph === "X" && dur < 0)).toEqual([]);
 });
 
-test("JSON lines: the lab's own checks read the trace back", () => {
+test("JSON Lines: the history checker can read an exported trace", () => {
   const read = readHistories(jsonLinesOf(recording));
   expect(read.ok && read.value.subjects[0]?.questions.length).toBeGreaterThan(5);
 });
 
-/** The rules of RFC 4180. */
+/** Parses CSV according to RFC 4180. */
 function rowsOf(text: string): readonly (readonly string[])[] {
   const rows: string[][] = [[]];
   for (const [, quoted, plain = "", end] of text.matchAll(/(?:"((?:[^"]|"")*)"|([^",\r\n]*))(,|\r\n)/g)) {

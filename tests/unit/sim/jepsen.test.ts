@@ -22,7 +22,7 @@ const refusal = (text: string) => {
   return read.ok ? "" : read.error;
 };
 
-test("a client may have any name or none, and the operation is named as the file does it", () => {
+test("any process id is accepted, and operations are identified by :index or line", () => {
   for (const process of ["0", '"c1"', ":c1", "nil"]) {
     const history = edn([
       [process, "invoke", "write", '["a" 1]'],
@@ -40,7 +40,7 @@ test("a client may have any name or none, and the operation is named as the file
   }
 });
 
-test("operations that share a line are told apart", () => {
+test("operations on one line are identified by position", () => {
   const write = ["0", "invoke", "write", "1"] as const;
   const history = edn([
     write,
@@ -52,7 +52,7 @@ test("operations that share a line are told apart", () => {
   expect(judged(`[${history.replaceAll("\n", " ")}]`)).toMatchObject([{ witness: { ops: ["2"] }, text }]);
 });
 
-test("keys are seen where a compare-and-set is written flat, and where it is a pair", () => {
+test("keys are detected in both flat and nested compare-and-set values", () => {
   for (const cas of ['["a" "one" "two"]', '["a" ["one" "two"]]']) {
     const history = (last: string) =>
       edn([
@@ -68,7 +68,7 @@ test("keys are seen where a compare-and-set is written flat, and where it is a p
   }
 });
 
-test("a register starts with nil, with 0, or with what an export writes for nothing", () => {
+test("a register may start as nil, 0 or the export's marker for an absent key", () => {
   for (const start of ["nil", "0", "-1"]) {
     const history = (read: string) =>
       edn([
@@ -82,7 +82,7 @@ test("a register starts with nil, with 0, or with what an export writes for noth
   }
 });
 
-test("a register whose values have versions, as in the test of etcd, is held to both", () => {
+test("a versioned register, as in Jepsen's etcd test, is checked on both version and value", () => {
   const history = (version: number, read: number) =>
     edn([
       ["0", "invoke", "write", "[7 [nil 3]]"],
@@ -97,7 +97,7 @@ test("a register whose values have versions, as in the test of etcd, is held to 
     expect(judged(stale)).toMatchObject([{ verdict: "violated" }]);
 });
 
-test("where no client was told anything, nothing is said to hold", () => {
+test("a history with no completed read gives no-evidence", () => {
   const write = edn([
     ["0", "invoke", "write", "1"],
     ["0", "ok", "write", "1"],
@@ -106,7 +106,7 @@ test("where no client was told anything, nothing is said to hold", () => {
   expect(judged(write)).toMatchObject([{ verdict: "no-evidence" }]);
 });
 
-test("a value that nobody wrote, or whose write had failed, is said at once", () => {
+test("reading a value that was never written, or whose write failed, is detected without a search", () => {
   const pending = Array.from({ length: 24 }, (_, i): readonly Line[] => [
     [String(i), "invoke", "write", String(i)],
     [String(i), "info", "write", String(i)],
@@ -122,7 +122,7 @@ test("a value that nobody wrote, or whose write had failed, is said at once", ()
   expect(judged(refused)).toMatchObject([{ verdict: "violated", witness: { ops: ["1", "3"] } }]);
 });
 
-test("each workload is asked what its own checker asks, in EDN and in JSON", () => {
+test("each workload gets its own checks, in EDN and JSON", () => {
   const workloads: readonly (readonly [string, readonly Line[], readonly string[]])[] = [
     [
       "set",
@@ -204,7 +204,7 @@ test("each workload is asked what its own checker asks, in EDN and in JSON", () 
   }
 });
 
-test("a circle of transactions is told with who came before whom, and why", () => {
+test("a transaction cycle is reported with the reason for each dependency", () => {
   const skew = edn([
     ["0", "invoke", "txn", "[[:r :x nil] [:w :y 1]]"],
     ["1", "invoke", "txn", "[[:r :y nil] [:w :x 1]]"],
@@ -219,7 +219,7 @@ test("a circle of transactions is told with who came before whom, and why", () =
   ]);
 });
 
-test("what is not judged is called by its own name", () => {
+test("unsupported workloads and malformed histories get specific errors", () => {
   const bank = edn([
     ["0", "invoke", "read", "nil"],
     ["0", "ok", "read", "{0 10, 1 10}"],
@@ -235,7 +235,7 @@ test("what is not judged is called by its own name", () => {
       ]),
     ),
   ).toContain("unique-ids");
-  // Their operations have the names of others that are judged, with other values.
+  // These share operation names with supported workloads but have different values.
   expect(
     refusal(
       edn([
@@ -263,7 +263,7 @@ test("what is not judged is called by its own name", () => {
     ),
   ).toContain(":frobnicate");
   expect(refusal(edn([[":nemesis", "info", "start", "nil"]]))).toContain("expected maps with :process");
-  // Whoever answers is a client, and has called.
+  // A process that completes an operation is a client and must have invoked it.
   expect(
     refusal(
       edn([

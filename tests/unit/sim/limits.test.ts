@@ -4,7 +4,7 @@ import { printable } from "@/lib/tools/print";
 import { readYaml } from "@/lib/tools/reading/document";
 import { readEdn } from "@/lib/tools/reading/edn";
 
-test("YAML: a shared list is read however often it is used; one that holds itself, or billions, is not", () => {
+test("YAML: repeated aliases are accepted, but cyclic or exponential ones are rejected", () => {
   const rows = Array.from({ length: 300 }, () => "- keys: *k").join("\n");
   expect(readYaml(`- &k [a, b]\n${rows}`)).toMatchObject({ ok: true, value: { length: 301 } });
   const tooMuch = { error: expect.stringContaining("expected at most 1 million values") };
@@ -13,7 +13,7 @@ test("YAML: a shared list is read however often it is used; one that holds itsel
   expect(readYaml(`- &n0 lol\n${laughs}`)).toMatchObject(tooMuch);
 });
 
-test("YAML: a name that stands twice is found among thirty thousand, and its line told", () => {
+test("YAML: accepts 30,000 keys, reports a duplicate key's line and rejects oversized input", () => {
   const names = Array.from({ length: 30_000 }, (_, i) => `k${i}: 1`);
   expect(readYaml(names.join("\n"))).toMatchObject({ ok: true });
   expect(readYaml([...names.slice(0, 9), "k3: 2"].join("\n"))).toMatchObject({
@@ -24,12 +24,12 @@ test("YAML: a name that stands twice is found among thirty thousand, and its lin
   });
 });
 
-test("EDN may end in as many blank lines as it likes, and hold a text of any length", () => {
+test("EDN: accepts very long strings and trailing whitespace", () => {
   const line = `{:process 0, :note "${"x".repeat(3_000_000)}"}`;
   expect(readEdn(`${line}${"\n ".repeat(100_000)}`)).toMatchObject({ value: { values: { length: 1 } } });
 });
 
-test("a scenario that no memory holds is refused with what to change, and by the page that plays it if it is too fast", () => {
+test("scenarios over the operation count or rate limit are rejected with the limit", () => {
   const busy = (everyMs: number) =>
     planOf({
       ...{ name: "busy", durationMs: 60_000, sites: ["mumbai", "pune"] },
@@ -54,7 +54,7 @@ test("a scenario that no memory holds is refused with what to change, and by the
   });
 });
 
-test("what a file says steers no terminal, and a line of JSON stays one", () => {
+test("terminal control characters are escaped, and JSON output stays valid", () => {
   const said = { name: "\u001b[31mred \u009b31m \u202ekcab", text: "a\nb 👩‍🏫" };
   const shown = printable(`${JSON.stringify(said)}\n`);
   const steering = [...shown.trimEnd()].filter((sign) => /\p{Cc}|\u202e/u.test(sign));

@@ -12,7 +12,7 @@ const meta = (epochSeen: number): JournalRecord => ({
   meta: { epochSeen, generation: 0, history: [], view: null },
 });
 
-test("events happen in the order of their times, then of their asking; a cancelled one does not", () => {
+test("events run in time order, then scheduling order, unless cancelled", () => {
   const schedule = createSchedule();
   const seen: string[] = [];
   const see = (name: string) => () => void seen.push(`${name}@${schedule.nowMs()}`);
@@ -29,7 +29,7 @@ test("events happen in the order of their times, then of their asking; a cancell
   expect(seen).toEqual(["a@1", "b@1", "b'@1", "c@2"]);
 });
 
-test("a crash loses the commits under way and nothing else; a wiped disk is empty", () => {
+test("a crash loses only pending commits, and a wiped disk is empty", () => {
   const schedule = createSchedule();
   const disk = createDisk(schedule, () => 1);
   const done: number[] = [];
@@ -46,7 +46,7 @@ test("a crash loses the commits under way and nothing else; a wiped disk is empt
   expect(disk.read()).toEqual([]);
 });
 
-test("skew moves the wall clock alone, drift the rate of both, and neither moves the past", () => {
+test("skew shifts only the wall clock, drift changes both clocks' rate, and neither is retroactive", () => {
   const clock = createSiteClock(1000);
   clock.set(100, 2000, 0);
   expect(clock.read(100)).toEqual({ mono: 100, wall: 3100 });
@@ -59,7 +59,7 @@ test("skew moves the wall clock alone, drift the rate of both, and neither moves
   expect(clock.read(300).wall).toBeCloseTo(1310);
 });
 
-test("geographic delays are those of light in cables between the cities, the same both ways", () => {
+test("geographic delays are symmetric and approximate fibre latency", () => {
   const city = (id: string): City =>
     must(
       cities.find((each) => each.id === id),

@@ -49,7 +49,7 @@ function createWorld() {
 }
 const slow = { do: "link", from: pune, to: delhi, oneWay: false } as const;
 
-test("a cut kills what is on its way, although it is mended before it would have arrived", () => {
+test("a cut drops in-flight messages even if it is mended before their arrival time", () => {
   const world = createWorld();
   world.do({ ...slow, delayMs: 100 });
   world.send(1);
@@ -63,7 +63,7 @@ test("a cut kills what is on its way, although it is mended before it would have
   expect(world.kinds()).toEqual(["send", "send", "drop"]);
 });
 
-test("what was on the wire when its sender died arrives; what still waited to leave dies with it", () => {
+test("a sender's crash drops its queued messages but not those in flight", () => {
   const world = createWorld();
   world.do({ ...slow, delayMs: 100, bandwidthOps: 10 });
   for (const n of [1, 2, 3]) world.send(n);
@@ -78,7 +78,7 @@ test("what was on the wire when its sender died arrives; what still waited to le
   expect(world.kinds().at(-1)).toBe("drop");
 });
 
-test("what was on its way to a node that died is lost, also where its sender died first", () => {
+test("messages in flight to a crashed node are lost, even if the sender crashed first", () => {
   const world = createWorld();
   world.do({ ...slow, delayMs: 100 });
   world.send(1);
@@ -89,7 +89,7 @@ test("what was on its way to a node that died is lost, also where its sender die
   expect(world.arrived).toEqual([]);
 });
 
-test("messages of a link that became faster arrive in their order, none later than a new one would", () => {
+test("reducing a link's delay speeds up in-flight messages and preserves their order", () => {
   const world = createWorld();
   world.do({ ...slow, delayMs: 5000 });
   world.send(1);
@@ -105,7 +105,7 @@ test("messages of a link that became faster arrive in their order, none later th
   ]);
 });
 
-test("a message carries what its sender's trace had seen, the sending included", () => {
+test("a message carries its sender's vector clock, including the send event", () => {
   const world = createWorld();
   world.send(1);
   expect(world.trace.stamp(pune).vc).toEqual({ pune: 1 });
@@ -114,7 +114,7 @@ test("a message carries what its sender's trace had seen, the sending included",
   expect(world.trace.events().at(-1)).toMatchObject({ site: "delhi", e: 1, vc: { pune: 1, delhi: 1 } });
 });
 
-test("a restart behind a cut is noticed when the link is mended; a crash in the open at once", () => {
+test("a restart behind a cut is detected once mended, and a crash on a healthy link immediately", () => {
   const lives = new Map<string, number | null>([
     ["pune", 1],
     ["delhi", 1],

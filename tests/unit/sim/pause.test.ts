@@ -11,7 +11,7 @@ function run(scenario: Omit<ScenarioInput, "name">) {
 const put = (atMs: number, session: string, site: string) =>
   ({ atMs, do: "op", session, site, op: { f: "put", key: "x", value: session } }) as const;
 
-test("a paused site answers when it wakes; a client that has given up does not know", () => {
+test("a paused site responds on resuming, and a client that timed out gets an unknown outcome", () => {
   const { report, events } = run({
     durationMs: 10_000,
     sites: ["mumbai"],
@@ -32,7 +32,7 @@ test("a paused site answers when it wakes; a client that has given up does not k
   expect(handled.map(({ kind }) => kind)).toEqual(["invoke", "unknown", "invoke"]);
 });
 
-test("a woken site hears its messages before its late timers: its lease is checked, not believed", () => {
+test("a resumed primary checks its lease on queued requests before its overdue timers fire", () => {
   const { report } = run({
     durationMs: 15_000,
     sites: ["mumbai", "pune", "frankfurt"],
@@ -51,7 +51,7 @@ test("a woken site hears its messages before its late timers: its lease is check
   expect(report.metrics.splitBrainMs).toBe(0);
 });
 
-test("a crash answers the clients inside with silence, and refuses those who come later", () => {
+test("a crash leaves local in-flight requests unknown and fails later ones", () => {
   const { report } = run({
     durationMs: 4000,
     sites: ["mumbai", "pune"],
@@ -70,7 +70,7 @@ test("a crash answers the clients inside with silence, and refuses those who com
   ]);
 });
 
-test("sessions of the world go to the primary, or to their own site where every site is one", () => {
+test("routed sessions go to the primary, or spread across sites in active-active mode", () => {
   const world = (cluster: ScenarioInput["cluster"]) =>
     run({
       durationMs: 3000,

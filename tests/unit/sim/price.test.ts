@@ -8,7 +8,7 @@ function price(preset: string) {
   return cluster.ok ? priceOf(cluster.value, cities.slice(0, 5)) : null;
 }
 
-test("copying first costs a round trip and saves every vote; copying later loses some when the leader dies", () => {
+test("synchronous replication adds latency and loses nothing, while asynchronous loses votes in a failover", () => {
   const [later, first] = [price("postgres-async"), price("postgres-sync")];
   expect(later?.lost).toBeGreaterThan(2);
   expect(first?.lost).toBe(0);
@@ -16,12 +16,12 @@ test("copying first costs a round trip and saves every vote; copying later loses
   expect(first?.downMs).toBeGreaterThan(later?.downMs ?? 0);
 });
 
-test("one server is down until somebody helps; where every city writes nobody notices", () => {
+test("a single server stays down after a crash, while active-active has no downtime", () => {
   expect(price("single")).toMatchObject({ downMs: null, lost: 0 });
   expect(price("yjs")).toMatchObject({ downMs: 0, lost: 0 });
 });
 
-test("where a copy tells who leads, a vote goes there", () => {
+test("clients follow a replica's redirect to the primary", () => {
   expect(price("kafka")?.voteMs).toBeGreaterThan(price("postgres-async")?.voteMs ?? 0);
 });
 
@@ -30,7 +30,7 @@ test.each([
   ["sql-server-always-on", "postgres-sync"],
   ["mysql-group-replication", "etcd-raft"],
 ])(
-  "with %s a copy refuses votes, and a driver finds who leads: a vote takes at least the time of %s",
+  "%s replicas reject writes, so the driver finds the primary and latency is at least that of %s",
   (preset, alike) => {
     expect(price(preset)?.voteMs).toBeGreaterThanOrEqual(price(alike)?.voteMs ?? Number.NaN);
   },

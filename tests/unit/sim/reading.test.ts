@@ -21,7 +21,7 @@ function saved(name: string, bytes: Uint8Array | string): string {
 const scenario = '{\n  "name": "São Paulo",\n  "sites": ["mumbai"]\n}\n';
 const utf16 = (text: string) => Buffer.from(text, "utf16le");
 
-test("a file reads alike however an editor, a shell or a packer saved it", () => {
+test("a file parses identically across encodings, line endings, compression and pasted formatting", () => {
   const ways: Readonly<Record<string, Uint8Array | string>> = {
     "plain.json": scenario,
     "notepad.json": `\ufeff${scenario.replaceAll("\n", "\r\n")}`,
@@ -41,7 +41,7 @@ test("a file reads alike however an editor, a shell or a packer saved it", () =>
   }
 });
 
-test("what is no text is called by its name, and a file that was cut off is read as far as it came", () => {
+test("binary files are rejected, and truncated files are read up to the truncation", () => {
   expect(textOf(Buffer.from("PK\u0003\u0004…"))).toMatchObject({ error: expect.stringContaining("zip") });
   expect(textOf(Buffer.from([1, 2, 3, 0, 0, 0]))).toMatchObject({ ok: false });
   expect(textOf(Buffer.from("café").subarray(0, 4))).toEqual({ ok: true, value: "caf" });
@@ -53,7 +53,7 @@ test("what is no text is called by its name, and a file that was cut off is read
   expect(readText(join(folder, "nowhere"))).toMatchObject({ error: expect.stringContaining("ENOENT") });
 });
 
-test("an error of JSON or YAML names the line and what was expected there", () => {
+test("JSON and YAML errors give the line and the expected token", () => {
   const broken: readonly (readonly [string, number, string])[] = [
     ['{\n  "a": 1,\n}', 3, "a key in double quotes, found }"],
     ["[1,\n2,\n]", 3, "a value, found ]"],
@@ -79,7 +79,7 @@ test("an error of JSON or YAML names the line and what was expected there", () =
   });
 });
 
-test("EDN is read with its comments, tags, sets and characters, and ends where it ends", () => {
+test("EDN comments, tags, sets, characters and trailing whitespace are parsed", () => {
   const text = `; a comment
 [{:process 0, :value #{1 "two"}} #_{:not "here"}
  #jepsen.history.Op{:process :nemesis :value {0 10N} :error \\a}, (:x 1.5e3 nil 12345678901234567890)]`;
@@ -89,7 +89,7 @@ test("EDN is read with its comments, tags, sets and characters, and ends where i
       values: [
         { value: { ":process": 0, ":value": [1, "two"] }, line: 2 },
         { value: { ":process": ":nemesis", ":value": { 0: 10 }, ":error": "\\a" }, line: 3 },
-        // Around the maps brackets mean nothing; a number that would be rounded stays text.
+        // Top-level brackets are ignored, and an unsafe integer stays a string.
         ...[":x", 1500, null, "12345678901234567890"].map((value) => ({ value, line: 3 })),
       ],
       cutLine: null,
@@ -100,7 +100,7 @@ test("EDN is read with its comments, tags, sets and characters, and ends where i
   });
 });
 
-test("the members of a JSON array go by their lines, as in Jepsen's history.edn", () => {
+test("JSON array members are identified by line, as in Jepsen's history.edn", () => {
   const array = '[{"a": [1,\n2]},\n\n {"b": "x,\\"]\\n"}, [3], 4\n,5]';
   const values = JSON.parse(array);
   expect(readDocument(array)).toEqual({
@@ -112,7 +112,7 @@ test("the members of a JSON array go by their lines, as in Jepsen's history.edn"
   expect(read.ok && read.value.subjects[0]?.questions[0]?.().text).toContain("read 7 (line 2)");
 });
 
-test("a last line that was cut off is left out and named; a broken one before it is an error", () => {
+test("a truncated last line is skipped and reported, but a malformed line is an error", () => {
   const edn = [0, 1, 2].map((value) => `{:process 0, :type :invoke, :f :write, :value ${value}}\n`);
   expect(readEdn(edn.join("").slice(0, -9))).toMatchObject({ value: { values: { length: 2 }, cutLine: 3 } });
   expect(readEdn(edn.join("").replace("0}", "0 "))).toMatchObject({
@@ -123,7 +123,7 @@ test("a last line that was cut off is left out and named; a broken one before it
   const last = '{"a":["b\\"",12]}';
   for (let end = 1; end < last.length; end += 1)
     expect(readDocument(`${lines}\n${last.slice(0, end)}`)).toMatchObject({ value: { cutLine: 4 } });
-  // A last line with a mistake is whole: without it the verdict might be another one.
+  // A malformed last line is not truncated: skipping it could change the verdict.
   for (const [broken, line] of [
     [lines.replace("2}", "2"), 2],
     [lines.replace("3}", "3,}"), 3],
@@ -132,7 +132,7 @@ test("a last line that was cut off is left out and named; a broken one before it
     expect(readDocument(broken)).toMatchObject({ error: expect.stringContaining(`line ${line}: expected`) });
 });
 
-test("what looks like JSON is never taken for EDN, and what is no history gets no verdict", () => {
+test("malformed JSON is never parsed as EDN, and files that are not histories are rejected", () => {
   const history = '{"model": "cas-register", "initial": 0, "ops": [],}';
   expect(readHistories(history)).toMatchObject({ error: expect.stringContaining("expected JSON: line 1: ") });
   expect(readHistories(history.replace(",}", "}"))).toMatchObject({

@@ -34,7 +34,7 @@ function opened(text: string) {
   return read.value;
 }
 
-test("a recorded run shows at every moment who led, who was down, and what was lost, as the run itself did", () => {
+test("a replay shows the same primary, dead sites and lost writes as the live run", () => {
   const run = createSoloRun(scenario, 15_000);
   const found = opened(writers.trace(run.recording()));
   if (found.is !== "recording") throw new Error(found.is);
@@ -55,14 +55,14 @@ test("a recorded run shows at every moment who led, who was down, and what was l
   expect(mishaps.reduce((sum, { lost }) => sum + lost, 0)).toBe(run.result().lostWrites);
 });
 
-test("the scenario that the docs write is played as it stands there", () => {
+test("the example scenario in the docs runs unchanged", () => {
   const [, yaml = ""] = /```yaml[^\n]*\n(.*?)```/s.exec(readFileSync("app/docs/scripting.md", "utf8")) ?? [];
   const found = opened(yaml);
   if (found.is !== "scenario") throw new Error(found.is);
   expect(createSoloRun(found.scenario, 10_000).result().lostWrites).toBe(1);
 });
 
-test("a scenario is played, a Jepsen history judged, and a broken file named for what is wrong with it", () => {
+test("opening a file detects a scenario, checks a Jepsen history or reports the parse error", () => {
   expect(opened(JSON.stringify(scenario, null, 2)).is).toBe("scenario");
   const run = createSoloRun(scenario, 1000);
   const edn =
@@ -77,7 +77,7 @@ test("a scenario is played, a Jepsen history judged, and a broken file named for
   expect(openFile("Dear diary")).toMatchObject({ ok: false, error: expect.stringContaining("not a trace") });
 });
 
-test("a report opens the run that it is about, as long as that comes to the same; else it is judged", () => {
+test("a report reopens its scenario if the digest matches, and is otherwise checked as a history", () => {
   const found = scenarioNamed("a1-acknowledged-write-lost")?.scenario;
   if (found === undefined) throw new Error("no such scenario");
   const report = soloReport({ ...found, seed: 5 } as Script);
@@ -86,7 +86,7 @@ test("a report opens the run that it is about, as long as that comes to the same
   expect(other).toMatchObject({ is: "history" });
 });
 
-test("what was done in a recording, done again by the same system, costs the same; another one pays another price", () => {
+test("rerunning a recording reproduces its losses on the same preset and avoids them under Raft", () => {
   const run = createSoloRun(scenario, 15_000);
   const found = opened(writers.trace(run.recording()));
   if (found.is !== "recording") throw new Error(found.is);
@@ -104,7 +104,7 @@ test("what was done in a recording, done again by the same system, costs the sam
 });
 
 test.each(["sql-server-always-on", "redis-sentinel"])(
-  "whoever wrote at a copy finds the leader under %s, which passes nothing on: on a calm day nobody waits",
+  "clients at a replica find the primary under %s, which does not forward writes, so a fault-free run has no downtime",
   (preset) => {
     const traffic = sites.map((site) => ({
       ...{ session: `${site}.1`, site: site as SiteId, everyMs: 200, mix: { increment: 1 }, keys: ["v"] },

@@ -5,7 +5,7 @@ import { ddmin } from "../../../lib/tools/shrink/ddmin";
 import { judgeScenario } from "../../../lib/tools/soak";
 import { type Swarm, swarmScenario } from "../../../lib/tools/swarm/swarm";
 
-test("ddmin finds the few that matter, wherever they are, in their order", () => {
+test("ddmin finds the required items and preserves their order", () => {
   const items = Array.from({ length: 200 }, (_, i) => i);
   let tries = 0;
   const found = ddmin(items, (part) => {
@@ -38,7 +38,7 @@ const noisy: ScenarioInput = {
   ],
 };
 
-test("a scenario whose expectation fails shrinks to one lost write and the fault that lost it", () => {
+test("a failing scenario shrinks to one lost write and the fault that caused it", () => {
   const shrunk = shrink(noisy, brokenExpectation);
   const { scenario } = shrunk ?? expect.fail("it fails");
   const verbs = (scenario.timeline ?? []) as { readonly do: string }[];
@@ -52,7 +52,7 @@ test("a scenario that meets its expectations has nothing to shrink", () => {
   expect(shrink({ ...noisy, timeline: [] }, brokenExpectation)).toBeNull();
 });
 
-test("a violated property stays the same property in the same class", () => {
+test("shrinking preserves the violated property and its anomaly class", () => {
   const swarm: Swarm = {
     cluster: { preset: "postgres-async", fencing: [] },
     sites: [2, 4],

@@ -11,7 +11,7 @@ function run(scenario: Omit<ScenarioInput, "name">) {
 const put = (atMs: number, session: string) =>
   ({ atMs, do: "op", session, site: "mumbai", op: { f: "put", key: "x", value: session } }) as const;
 
-test("a write is acknowledged when the slow disk has it, and settling mends the disk", () => {
+test("a slow disk delays acknowledgement until its delay is removed", () => {
   const { report, events } = run({
     durationMs: 3000,
     sites: ["mumbai"],
@@ -30,7 +30,7 @@ test("a write is acknowledged when the slow disk has it, and settling mends the 
   expect(events.filter(({ kind }) => kind === "fault")).toHaveLength(2);
 });
 
-test("a crash loses what the slow disk had not committed, although its disk is kept", () => {
+test("a crash loses uncommitted writes even when the disk survives", () => {
   const { report } = run({
     durationMs: 6000,
     sites: ["mumbai"],
@@ -47,7 +47,7 @@ test("a crash loses what the slow disk had not committed, although its disk is k
     { id: "safe:1", status: "ok" },
     { id: "tail:1", status: "unknown", error: "CONNECTION_LOST" },
   ]);
-  // Nobody was told that the tail was safe, so nothing promised is lost; but it is gone.
+  // The last write is gone, but it was never acknowledged, so it does not count as lost.
   expect(report.final.mumbai?.keys).toEqual({ x: "safe" });
   expect(report.metrics.lostWrites).toBe(0);
 });
@@ -67,10 +67,10 @@ test("the same crash a moment after the commit loses nothing", () => {
   expect(report.final.mumbai?.keys).toEqual({ x: "tail" });
 });
 
-test("a run that does not come to rest ends when its time is up, at whatever moment it was stopped", () => {
+test("a run that never settles stops at its deadline, even a fractional one", () => {
   const { report } = run({
     durationMs: 1000.003,
-    // The sum is a little more than any time in whole microseconds: a clock that waited for it would wait for ever.
+    // The floating-point sum is just above a whole microsecond, so the clock can never reach it exactly.
     settleMs: 200,
     sites: ["mumbai", "pune"],
     network: { delayMs: 900 },

@@ -10,7 +10,7 @@ const single = must(
   "the table has it",
 );
 
-test("a promise that is broken is told with its seed, and with the smallest scenario whose expectation fails", () => {
+test("a violated guarantee is reported with its seed and a minimal failing scenario", () => {
   const boast = { ...single, holds: ["available"] as const };
   const seed = must(soakBatch(boast, { from: 1, to: 30 }, false)[0], "a single site is down at times").seed;
   const [broken] = soakBatch(boast, { from: seed, to: seed }, true);
@@ -20,7 +20,7 @@ test("a promise that is broken is told with its seed, and with the smallest scen
   expect(JSON.stringify(scenario).length).toBeLessThan(700);
 });
 
-test("a run that cannot come to its end is told like a broken promise, and the next seed is run", () => {
+test("a run that throws is reported as a failure, and the batch continues", () => {
   const impossible = { ...single, swarm: { ...single.swarm, durationMs: -1 } };
   const broken = soakBatch(impossible, { from: 7, to: 8 }, true);
   expect(broken).toMatchObject([
@@ -29,7 +29,7 @@ test("a run that cannot come to its end is told like a broken promise, and the n
   ]);
 });
 
-test("a soak runs the rows that are named, or all; its seeds or its minutes end it", () => {
+test("soak options select rows (all by default) and a seed range or time limit", () => {
   const read = (...argv: string[]) => {
     const args = readSoakArgs(argv);
     return args.ok ? args.value : expect.fail(args.error);
@@ -60,7 +60,7 @@ test.each([
   [["--seed", "1", "--cores", "0"], "--cores: expected a whole number"],
   [["--seed", "1", "--row", "paxos"], '--row "paxos": expected one of "single", "async"'],
   [["--frob"], "command line: Unknown option '--frob'"],
-])("%j is refused in one line", (argv, line) => {
+])("%j is rejected with a one-line error", (argv, line) => {
   const args = readSoakArgs(argv);
   expect(args.ok ? null : args.error).toMatch(line);
 });

@@ -22,7 +22,7 @@ const shapeOf = (shape: ShapeName, seed: number) => silences(shape, sites, chanc
 const between = (cuts: readonly Silence[]) => cuts.filter(({ from, to }) => isSite(from) && isSite(to));
 const isSite = (node: NodeId) => (sites as readonly NodeId[]).includes(node);
 
-test("every seed is a scenario that can be run, whatever may go wrong in it", () => {
+test("every seed generates a valid scenario with all fault types enabled", () => {
   fc.assert(
     fc.property(
       fc.nat(1_000_000),
@@ -36,7 +36,7 @@ test("every seed is a scenario that can be run, whatever may go wrong in it", ()
   );
 });
 
-test("in a majorities ring every site hears a majority and no two hear the same one", () => {
+test("in a majorities ring every site reaches a different majority", () => {
   const cuts = shapeOf("majorities-ring", 1);
   const heard = sites.map((site) =>
     sites.filter((other) => !cuts.some(({ from, to }) => from === other && to === site)).sort(),
@@ -45,14 +45,14 @@ test("in a majorities ring every site hears a majority and no two hear the same 
   expect(new Set(heard.map((group) => group.join())).size).toBe(sites.length);
 });
 
-test("a bridge is the one site that both halves hear", () => {
+test("in a bridge partition exactly one site reaches both halves", () => {
   const cuts = between(shapeOf("bridge", 2));
   const isWhole = (site: SiteId) => !cuts.some(({ from, to }) => from === site || to === site);
   expect(sites.filter(isWhole)).toHaveLength(1);
   expect(cuts).toHaveLength(2 * 2 * 2);
 });
 
-test("an isolated site hears nobody; one way leaves each silenced pair the other way", () => {
+test("isolation blocks all of a site's links, and a one-way partition leaves the reverse direction open", () => {
   const isolated = shapeOf("isolate", 3);
   expect(isolated).toHaveLength(2 * (sites.length - 1 + 2));
   const oneWay = [1, 2, 3, 4, 5].flatMap((seed) => shapeOf("one-way", seed));
@@ -63,7 +63,7 @@ test("an isolated site hears nobody; one way leaves each silenced pair the other
   }
 });
 
-test("a fault that is left out changes no message, no session and no other fault", () => {
+test("removing faults does not change the generated client operations", () => {
   const scenario = swarmScenario({ ...all, faults: ["weather"] }, 4);
   const timeline = scenario.timeline ?? [];
   expect(timeline.length).toBeGreaterThan(2);
