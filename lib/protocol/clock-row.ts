@@ -2,13 +2,13 @@ import * as z from "zod/mini";
 import { limits } from "./limits";
 import { isCount } from "./vector";
 
-/** Of a count. A tab repeats what its peers tell: it may take none for which the server would refuse its trace. */
+/** Digits per counter. A tab passes on its peers' counters, so it must reject any that the server would reject. */
 const digitsMost = 15;
 const countText = `(?:0|[1-9]\\d{0,${digitsMost - 1}})`;
 
 /**
- * A trace's vector clock without its names: a number for each site, in the order of the pod. Every letter and every
- * event has one, and among forty cities the names would be two thirds of all that a tab sends.
+ * A compact vector clock: one counter per site, in pod order. Every message and trace event carries one, and with 40
+ * sites the names would be two thirds of a tab's traffic.
  */
 export const clockRowSchema = z.custom<number[]>(
   (row) =>
@@ -19,21 +19,21 @@ export const clockRowSchema = z.custom<number[]>(
 );
 
 /**
- * A row as `String` writes it, or empty for ditto. So the server keeps it, unread: only whoever asks for a trace needs the
- * numbers. The site's own count is the number of the event whatever the row says, so only a letter changes a row.
+ * A comma-separated row, or "" for "same as the previous row" (a ditto). The server stores it unparsed until a trace
+ * is requested. The site's own counter comes from the event number, so a row changes only when a message arrives.
  */
 export const rowTextSchema = z
   .string()
   .check(z.regex(new RegExp(`^(?:${countText}(?:,${countText}){0,${limits.sitesPerPod - 1}})?$`)));
 
-/** Undefined for an event that brings its own vector. */
+/** Undefined for an event that carries a full vector. */
 export type RowText = string | undefined;
 
 export function withDittos<Row extends RowText>(rows: readonly Row[]): readonly (Row | "")[] {
   return rows.map((row, n) => (row !== undefined && row === rows[n - 1] ? "" : row));
 }
 
-/** A ditto with nothing above it has seen nothing. */
+/** Expands dittos. A leading ditto is the zero vector. */
 export function withoutDittos(rows: readonly RowText[]): readonly RowText[] {
   let above: RowText = "0";
   return rows.map((row) => {
@@ -42,7 +42,7 @@ export function withoutDittos(rows: readonly RowText[]): readonly RowText[] {
   });
 }
 
-/** The JSON of the vector that a row's text stands for, at event `e` of site `own`. */
+/** Expands a row into the JSON of the vector clock for event `e` of site `own`. */
 export function vectorJsonOf(row: string, sites: readonly string[], own: string, e: string): string {
   const counts = row.split(",");
   const named = sites.flatMap((site, index) => {

@@ -3,11 +3,11 @@ import { siteIdSchema } from "./ids";
 import { limits } from "./limits";
 
 const ms = z.int().check(z.gte(0), z.lte(3_600_000));
-/** Real systems remember for months, so this one may be longer than a lab lives. */
+/** Real systems retain tombstones for months, so this may exceed the lifetime of a lab. */
 const tombstoneMs = z.int().check(z.gte(0), z.lte(365 * 86_400_000));
 const sites = z.int().check(z.gte(1), z.lte(limits.sitesPerPod));
 
-/** Every merge rule that a many-writers site keeps, side by side. */
+/** An active-active site maintains its state under all of these rules in parallel. */
 export const mergeRules = [
   "lww",
   "lww-hlc",
@@ -20,7 +20,7 @@ export const mergeRules = [
 ] as const;
 export type MergeRule = (typeof mergeRules)[number];
 
-/** How last write wins orders two writes: by the clock alone, or as one of the vendors does (`lib/merge/rules/lww.ts`). */
+/** How last-write-wins orders two writes: by timestamp alone, or as a particular vendor does. */
 export const lwwOrderNames = [
   "time",
   "cassandra",
@@ -32,15 +32,15 @@ export const lwwOrderNames = [
 ] as const;
 export type LwwOrder = (typeof lwwOrderNames)[number];
 
-/** One rule of the application for values that nobody has chosen between: see `lib/merge/rules/app.ts`. */
+/** An application-defined rule for resolving concurrent values. */
 export const appRuleSchema = z
   .strictObject({
-    /** A key, or the beginning of keys and a star. */
+    /** A key, or a key prefix followed by `*`. */
     key: z.string().check(z.minLength(1), z.maxLength(limits.keyChars)),
-    /** One field of a record; absent is the whole value. */
+    /** A record field. If absent, the rule applies to the whole value. */
     field: z.optional(z.string().check(z.minLength(1), z.maxLength(limits.keyChars))),
     rule: z.enum(["latest", "first", "max", "min", "sum", "union", "code"]),
-    /** `code`: the text of a program with a function `merge(a, b, before)`. */
+    /** For the `code` rule: JavaScript source that defines `merge(a, b, before)`. */
     code: z.optional(z.string().check(z.minLength(1), z.maxLength(limits.codeChars))),
   })
   .check(
@@ -52,34 +52,35 @@ export const appRuleSchema = z
   );
 export type AppRule = z.infer<typeof appRuleSchema>;
 
-/** True for a rule that is a function which somebody wrote. */
+/** True for a user-written merge function. */
 export function isFunction({ rule }: AppRule): boolean {
   return rule === "code";
 }
 
-/** The axes of one cluster. A mode is a row of these, not a code path. */
+/** A cluster's configuration axes. Modes and presets are combinations of these settings. */
 export const clusterSchema = z.strictObject({
   mode: z.enum(["single", "active-passive", "active-active", "quorum", "consensus"]),
   /**
-   * When the client hears `ok`: before the primary's own disk (`off`), after it (`async`), or after
-   * replicas as well: `semi` one has received it, or after one timeout nobody; `remote-write` the sync
-   * set has received it; `sync` has it on disk; `remote-apply` shows it to readers.
+   * When a write is acknowledged:
+   * - `off`: before it is on the primary's disk.
+   * - `async`: once it is on the primary's disk.
+   * - `semi`: once one replica has received it, falling back to `async` after a timeout.
+   * - `remote-write`, `sync`, `remote-apply`: once the sync set has received, flushed or applied it, respectively.
    */
   ack: z.enum(["off", "async", "semi", "remote-write", "sync", "remote-apply"]),
   sync: z.strictObject({
     /**
-     * `first`: the first `count` of the able replicas; `any`: whichever `count` of them answer first; `all`:
-     * every able one, however many these are (Kafka's in-sync replicas).
+     * Which eligible replicas must confirm: the `first` `count`, `any` `count`, or `all` (Kafka's in-sync replicas).
      */
     rule: z.enum(["first", "any", "all"]),
     count: z.int().check(z.gte(1), z.lt(limits.sitesPerPod)),
     strict: z.boolean(),
-    /** Where nobody is left who holds every acknowledged write, another copy may lead, and what it lacks is lost. Absent: no. */
+    /** Allows promoting an out-of-sync replica, with data loss, if no in-sync one is left. Default: false. */
     unclean: z.optional(z.boolean()),
   }),
   /** `hot` applies and serves reads, `warm` applies and serves nothing, `cold` restores shipped segments when promoted. */
   standby: z.enum(["hot", "warm", "cold"]),
-  /** Each replica's upstream; null or absent is the primary itself. */
+  /** Each replica's replication source. Null or absent means the primary. */
   upstream: z.record(siteIdSchema, z.nullable(siteIdSchema)),
   readFrom: z.union([
     z.enum(["local", "primary", "token"]),
@@ -93,37 +94,34 @@ export const clusterSchema = z.strictObject({
     timeoutMs: z.int().check(z.gte(800), z.lte(60_000)),
   }),
   failover: z.enum(["lease", "votes", "topology", "peer", "managed", "manual", "raft", "none"]),
-  /**
-   * One writer: the first so many sites may lead; the others copy and serve reads, and nobody waits for them (read
-   * replicas). Absent: every site may.
-   */
+  /** Only the first N sites can become primary. The rest are read replicas, which no write waits for. Default: all. */
   mayLead: z.optional(sites),
   /** `votes`: the first `count` sites run a monitor each; `quorum` of them must agree that the primary is down. */
   monitors: z.strictObject({
     count: sites,
     quorum: sites,
-    /** The leading monitor needs the votes of more than half of all (Sentinel's rule); off only to show why. */
+    /** A monitor needs a majority of all monitors to run a failover, as in Sentinel. Disable only to show why. */
     majority: z.boolean(),
   }),
-  /** `lease`: sites that hold a member of the lease store each; empty is one store in the coordinator itself. */
+  /** For `lease` failover: the sites that host the lease store. If empty, the coordinator hosts it. */
   store: z.strictObject({
     members: z.array(siteIdSchema).check(z.maxLength(7)),
-    /** The primary may stay without the store while every member of the cluster confirms it (Patroni's failsafe mode). */
+    /** The primary keeps its role without the store while every member confirms it (Patroni's failsafe mode). */
     failsafe: z.boolean(),
   }),
   raft: z.strictObject({
     preVote: z.boolean(),
     checkQuorum: z.boolean(),
-    /** How a leader makes sure of itself before a read: a round of heartbeats, or its lease. */
+    /** How a leader confirms its leadership before a read: with a heartbeat round, or by its lease. */
     reads: z.enum(["read-index", "lease"]),
-    /** The first so many sites vote; the others learn (Raft's non-voting members). Absent: every site votes. */
+    /** The first N sites vote, and the rest are learners. Default: all vote. */
     voters: z.optional(sites),
-    /** A site that hears no primary serves nobody, reads included (ZooKeeper). Absent: it serves what `readFrom` lets it. */
+    /** A site with no leader also rejects reads, as in ZooKeeper. By default, `readFrom` decides. */
     closeAlone: z.optional(z.boolean()),
   }),
   /** Writes need this many replicas heard from within `maxLagMs` (Redis `min-replicas-to-write`); 0 is off. */
   guard: z.strictObject({ replicas: z.int().check(z.gte(0), z.lt(limits.sitesPerPod)), maxLagMs: ms }),
-  /** `majority`: a primary that hears too few monitors stops by itself (Redis Cluster). */
+  /** `majority`: a primary that reaches too few monitors fences itself (Redis Cluster). */
   fencing: z
     .array(z.enum(["lease-request", "epoch", "lease-tick", "router", "stonith", "token", "majority"]))
     .check(z.maxLength(7)),
@@ -148,66 +146,66 @@ export const clusterSchema = z.strictObject({
     }),
   ]),
   /**
-   * Which value stands where several sites write one key: see `lib/merge/SPEC.md`. Under `certify` no two
-   * values ever meet: a majority orders all writes, and the first of two that conflict is the only one.
+   * How concurrent writes to a key are resolved (see the merge SPEC). `certify` prevents conflicts instead: a
+   * majority orders all writes, and the first committer wins.
    */
   merge: z.enum([...mergeRules, "certify"]),
   lww: z.strictObject({
-    /** `lww`: whose order of writes. */
+    /** The write ordering used by `lww`. */
     order: z.enum(lwwOrderNames),
-    /** Both last-write-wins rules: whether a key is stamped whole, or each field of a record. */
+    /** For `lww` and `lww-hlc`: whether timestamps are per key or per record field. */
     unit: z.enum(["key", "field"]),
-    /** `lww-hlc`: a stamp farther ahead than this is held back, and its site told to stop; null is no limit. */
+    /** For `lww-hlc`: writes further ahead than this are deferred, and their site is told to stop. Null: no limit. */
     maxOffsetMs: z.nullable(ms),
   }),
-  /** What the rule `app` makes of concurrent values; where no rule says, somebody must settle them. */
+  /** Rules for the `app` merge. Conflicts that match none must be resolved manually. */
   app: z.strictObject({ rules: z.array(appRuleSchema).check(z.maxLength(50)) }),
   /** `quorum`: each key lives at `n` sites; a write waits for `w` of them and a read for `r`. */
   quorum: z.strictObject({
     n: sites,
     r: sites,
     w: sites,
-    /** Sites that are not among the `n` may stand in for those that cannot be reached (Dynamo's hinted handoff). */
+    /** Fallback sites may stand in for unreachable replicas (Dynamo's hinted handoff). */
     sloppy: z.boolean(),
-    /** Whose answers count: anybody's, those near the coordinating site, or a majority in every region. */
+    /** Which responses count: any, those from the coordinating site's region, or a majority in each region. */
     scope: z.enum(["any", "local", "each"]),
   }),
-  /** What a client's session may rely on where it meets several copies. */
+  /** Session guarantees across replicas. */
   session: z
     .array(
       z.enum(["sticky", "read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads"]),
     )
     .check(z.maxLength(5)),
-  /** Active-active: a write takes effect at a site only once everything has that its author had seen. */
+  /** Causal delivery in active-active: a write is applied only after everything that its author had seen. */
   causal: z.boolean(),
   repair: z.strictObject({
-    /** How long a write is kept for a site that cannot be reached; 0 keeps none. */
+    /** How long hints are retained for an unreachable site. 0 disables hinted handoff. */
     hintMs: ms,
-    /** Whether a read brings the copies that it found behind up to date, before its answer or after it. */
+    /** Whether a read repairs stale replicas after it returns (`async`) or before (`blocking`). */
     readRepair: z.enum(["none", "async", "blocking"]),
     antiEntropyMs: z.int().check(z.gte(200), z.lte(60_000)),
-    /** How long a deletion is remembered; `stable`: until every member has seen it; `keep`: for good. */
+    /** Tombstone retention: a duration, until every member has seen it (`stable`), or for ever (`keep`). */
     tombstoneMs: z.union([z.enum(["stable", "keep"]), tombstoneMs]),
   }),
 });
 export type Cluster = z.infer<typeof clusterSchema>;
 export type ClusterMode = Cluster["mode"];
 
-/** The merge rule as a trace names it: where fields are stamped one by one, writes to two of them do not meet. */
+/** The merge rule's name in traces. Per-field LWW is marked, because writes to different fields do not conflict. */
 export function mergeName({ merge, lww }: Pick<Cluster, "merge" | "lww">): string {
   const isByField = lww.unit === "field" && (merge === "lww" || merge === "lww-hlc");
   return isByField ? `${merge} by field` : merge;
 }
 
-/** True where of two versions the one with more updates wins, whichever is later. */
+/** True if the version with more updates wins, regardless of its timestamp. */
 export function isByUpdates({ merge, lww }: Pick<Cluster, "merge" | "lww">): boolean {
   return merge === "lww" && (lww.order === "couchbase" || lww.order === "active-directory");
 }
 
-/** How much shorter than `detector.timeoutMs` a lease is for its holder, in ms. */
+/** A lease holder treats its lease as this much shorter than `detector.timeoutMs`. */
 export const leaseMarginMs = 500;
 
-/** Preset + axes that override it, as a scenario, `configure` or the creation of a lab gives it. */
+/** A preset plus overrides, as given by a scenario, the `configure` verb or a new lab. */
 export const clusterPatchSchema = z.extend(z.partial(clusterSchema), {
   preset: z.optional(z.string().check(z.maxLength(64))),
   sync: z.optional(z.partial(clusterSchema.shape.sync)),
@@ -223,8 +221,8 @@ export const clusterPatchSchema = z.extend(z.partial(clusterSchema), {
 export type ClusterPatch = z.infer<typeof clusterPatchSchema>;
 
 /**
- * True where a function of the application merges. Delivery is causal there whatever the axis says: a city that merged
- * with a `before` that had not arrived would write upon the result, and be wrong for good.
+ * True if a user-written function merges. This forces causal delivery: a site that merged before the common ancestor
+ * arrived would build later writes on a wrong result.
  */
 export function isMergedByFunction({ merge, app }: Pick<Cluster, "merge" | "app">): boolean {
   return merge === "app" && app.rules.some(isFunction);

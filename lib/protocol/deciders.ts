@@ -4,9 +4,8 @@ import type { SidePicture } from "./lab/lesson";
 import type { View } from "./view";
 
 /**
- * True where the sites settle among themselves who is primary: by monitors that vote (Redis
- * Sentinel), by advertisements between peers (VRRP), or by Raft. The coordinator's view then only
- * repeats what it has observed, for routes and for people, and no site obeys it in this.
+ * True if the sites choose the primary themselves: by monitor votes (Redis Sentinel), peer advertisements (VRRP) or
+ * Raft. The primary in the coordinator's view is then only an observation, used for routing and display.
  */
 export function isDecidedBySites(cluster: Pick<Cluster, "mode" | "merge" | "failover">): boolean {
   const { mode, failover } = cluster;
@@ -14,24 +13,24 @@ export function isDecidedBySites(cluster: Pick<Cluster, "mode" | "merge" | "fail
   return mode === "active-passive" && (failover === "votes" || failover === "peer");
 }
 
-/** True where every site takes writes and a majority of them orders all of them in one log (Galera). */
+/** True if every site accepts writes and a majority orders them in one log (Galera). */
 export function isCertified({ mode, merge }: Pick<Cluster, "mode" | "merge">): boolean {
   return mode === "active-active" && merge === "certify";
 }
 
-/** Who counts for a majority, where one decides; the other members learn what these have agreed on. */
+/** The members that count towards a majority. Any others are learners. */
 export function votersOf({ members, cluster }: Pick<View, "members" | "cluster">): readonly SiteId[] {
   const { voters } = cluster.raft;
   const isAgreed = cluster.mode === "consensus" || isCertified(cluster);
   return isAgreed && voters !== undefined ? members.slice(0, voters) : members;
 }
 
-/** True for a site that has a copy and no vote. */
+/** True for a non-voting member. */
 export function isLearner(site: SiteId, view: Pick<View, "members" | "cluster">): boolean {
   return view.members.includes(site) && !votersOf(view).includes(site);
 }
 
-/** True for a site with one writer that copies and serves reads, and never leads. */
+/** True for a read replica, which is never promoted. */
 export function isReadOnly(
   site: SiteId,
   { members, cluster: { mode, mayLead } }: Pick<View, "members" | "cluster">,
@@ -47,20 +46,17 @@ export function hasSyncSet({ mode, ack }: Cluster): boolean {
   return mode === "active-passive" && (ack === "sync" || ack === "remote-write" || ack === "remote-apply");
 }
 
-/** True where every site takes writes, whoever orders them. */
+/** True if every site accepts writes, however they are ordered. */
 export function everySiteWrites(mode: string): boolean {
   return mode === "active-active" || mode === "quorum";
 }
 
-/** True where every site takes writes and none of them has a place in a common log. */
+/** True if every site accepts writes and no shared log orders them. */
 export function hasNoLog({ mode, merge }: { readonly mode: string; readonly merge: string }): boolean {
   return everySiteWrites(mode) && merge !== "certify";
 }
 
-/**
- * True for a side of a cut whose sites cannot write, and whose cities without a site can all the same, since they reach
- * a leader on another side.
- */
+/** True if a partition side's own sites cannot write, but its clients can reach a primary on another side. */
 export function isServedAcross({ canWrite, why }: Pick<SidePicture, "canWrite" | "why">): boolean {
   return canWrite && why !== null;
 }

@@ -6,12 +6,12 @@ type Issue = Parameters<Words>[0];
 
 const { localeError } = english();
 
-// `zod/mini` has no error messages. A module that shows people why something was refused imports this file for them.
+// `zod/mini` has no error messages. Modules that show validation errors import this file to install them.
 config({ localeError: (issue) => boundWords(issue) ?? localeError(issue) });
 
 const units: Readonly<Record<string, string>> = { string: " character", array: " item" };
 
-/** "expected at most 30 items": people who are no programmers read it, too. */
+/** Range errors that non-programmers can read, such as "expected at most 30 items". */
 function boundWords(issue: Issue): string | null {
   const isMost = issue.code === "too_big";
   if (!isMost && issue.code !== "too_small") return null;

@@ -1,13 +1,13 @@
 /**
- * Why an operation failed or is unknown. `definite` codes mean it certainly did not happen; an
- * indefinite outcome (`status: "unknown"`) may have happened and may yet become visible.
+ * Why an operation did not succeed. With status `fail` it certainly had no effect. With `unknown` it may have taken
+ * effect, and may yet become visible.
  */
 export const errorCodes = {
   NOT_PRIMARY: "This site is a replica and writes are not forwarded.",
   NO_PRIMARY: "No site is primary at the moment.",
   NO_LEASE: "This primary's lease has expired, so it cannot acknowledge writes.",
   FENCED: "A newer epoch exists, so this site has stopped acting as primary.",
-  /** Said by no site any more, and read in older traces and reports. */
+  /** Never produced. Needed to read older traces and reports. */
   NO_STANDBY: "Synchronous replication has no standby to write to.",
   NO_REPLICAS: "Too few replicas have responded recently to accept a write.",
   DRAINING: "The cluster is being reconfigured; writes are paused for a moment.",
@@ -41,7 +41,7 @@ export const errorCodes = {
 export type ErrorCode = keyof typeof errorCodes;
 export const errorCodeNames = Object.keys(errorCodes) as [ErrorCode, ...ErrorCode[]];
 
-/** Refusals that say that nobody could take the write; the others are about the write itself, or its client. */
+/** Errors that mean the service was unavailable, as opposed to a problem with the request or the client. */
 const nobodyThere: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   ...(["NO_PRIMARY", "NO_LEASE", "FENCED", "NO_REPLICAS", "NOT_REPLICATED", "REBUILDING"] as const),
   ...(["SITE_DOWN", "TIMEOUT", "CONNECTION_LOST", "UNREACHABLE", "UNAVAILABLE"] as const),
@@ -50,7 +50,7 @@ export function isNobodyThere(error: ErrorCode): boolean {
   return nobodyThere.has(error);
 }
 
-/** True where another site, or the same one a little later, may well take what was refused. */
+/** True if a retry, later or at another site, may succeed. */
 export function isPassing(error: ErrorCode): boolean {
   return nobodyThere.has(error) || error === "NOT_PRIMARY" || error === "DRAINING";
 }

@@ -2,7 +2,7 @@ import * as z from "zod/mini";
 import { nodeIdSchema, siteIdSchema } from "./ids";
 import { limits } from "./limits";
 
-/** What is wrong with one direction of one link. Everything zero and false is a healthy link. */
+/** The faults injected into one direction of a link. */
 const linkConditionSchema = z.object({
   cut: z.boolean(),
   pulled: z.boolean(),
@@ -16,14 +16,14 @@ const linkConditionSchema = z.object({
 });
 export type LinkCondition = z.infer<typeof linkConditionSchema>;
 
-/** What is wrong with one site. */
+/** The faults injected into a site. */
 const siteConditionSchema = z.object({
   paused: z.boolean(),
   skewMs: z.number().check(z.gte(-86_400_000), z.lte(86_400_000)),
   driftPpm: z.number().check(z.gte(-200_000), z.lte(200_000)),
-  /** How long every commit to this site's disk takes at least. */
+  /** Minimum latency of a disk commit. */
   diskDelayMs: z.number().check(z.gte(0), z.lte(60_000)),
-  /** Entries of other sites that this one can apply a second; null is unlimited. */
+  /** Limit on replicated entries applied per second. Null is unlimited. */
   applyPerSec: z.nullable(z.number().check(z.gte(0.1), z.lte(100_000))),
 });
 export type SiteCondition = z.infer<typeof siteConditionSchema>;
@@ -31,8 +31,8 @@ export type SiteCondition = z.infer<typeof siteConditionSchema>;
 const nodes = limits.sitesPerPod + 2;
 
 /**
- * The injected faults of one pod, whole: the server is their authority and pushes them to every
- * tab with a rising `version`. Links and sites that are not listed are healthy.
+ * All injected faults of a pod. The server owns this state and pushes it to every tab with an increasing `version`.
+ * Unlisted links and sites are healthy.
  */
 export const faultStateSchema = z.object({
   version: z.int().check(z.gte(0)),
@@ -42,7 +42,7 @@ export const faultStateSchema = z.object({
   sites: z
     .array(z.object({ site: siteIdSchema, condition: siteConditionSchema }))
     .check(z.maxLength(limits.sitesPerPod)),
-  /** Cities that are cut off from the world, though not from the people who live in them. */
+  /** Sites that only their local clients can reach. */
   isolated: z._default(z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod)), []),
 });
 export type FaultState = z.infer<typeof faultStateSchema>;

@@ -24,7 +24,7 @@ export const healthySite: SiteCondition = {
 
 export const noFaults: FaultState = { version: 0, links: [], sites: [], isolated: [] };
 
-/** What is wrong with one direction of one link; a link that is not listed is healthy. */
+/** The faults on one direction of a link. An unlisted link is healthy. */
 export function linkCondition(faults: FaultState, from: NodeId, to: NodeId): LinkCondition {
   return faults.links.length === 0 ? healthyLink : (byEnds(faults.links).get(from)?.get(to) ?? healthyLink);
 }
@@ -32,7 +32,9 @@ export function linkCondition(faults: FaultState, from: NodeId, to: NodeId): Lin
 type LinksByEnds = Map<NodeId, Map<NodeId, LinkCondition>>;
 const indexes = new WeakMap<FaultState["links"], LinksByEnds>();
 
-/** Forty cities cut in two have 800 faulty links, and every frame and picture asks. Nobody changes a list of them. */
+/**
+ * Cached per immutable list: splitting 40 sites in two gives 800 faulty links, which are looked up for every frame.
+ */
 function byEnds(links: FaultState["links"]): LinksByEnds {
   const known = indexes.get(links);
   if (known !== undefined) return known;
@@ -43,18 +45,18 @@ function byEnds(links: FaultState["links"]): LinksByEnds {
   return index;
 }
 
-/** What is wrong with one site; one that is not listed is healthy. */
+/** The faults at a site. An unlisted site is healthy. */
 export function siteCondition(faults: FaultState, site: SiteId): SiteCondition {
   return faults.sites.find((entry) => entry.site === site)?.condition ?? healthySite;
 }
 
-/** True while nothing at all gets from one node to the other. */
+/** True if no traffic passes in this direction. */
 export function isSevered(faults: FaultState, from: NodeId, to: NodeId): boolean {
   const { cut, pulled } = linkCondition(faults, from, to);
   return cut || pulled;
 }
 
-/** By how much injected delays may lengthen an answer, in ms. */
+/** Extra latency from injected faults: the slowest round trip plus the slowest disk. */
 export function slowedMsOf({ links, sites }: FaultState): number {
   const ways = links.map(({ condition }) => 2 * condition.delayMs);
   const disks = sites.map(({ condition }) => condition.diskDelayMs);

@@ -2,7 +2,7 @@ import * as z from "zod/mini";
 import { positionSchema } from "./position";
 import { roleSchema } from "./view";
 
-/** What a site holds when it is asked for a report. It is all of a report that a phone has to load. */
+/** A site's state for a report. Separate from the report schema, which phones do not need to load. */
 export const finalStateSchema = z.object({
   role: roleSchema,
   epoch: z.int(),

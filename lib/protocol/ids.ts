@@ -7,7 +7,7 @@ export type Brand<T, Name extends string> = T & { readonly [brand]: Name };
 
 /** Id of a data centre within its pod: a city's slug such as `mumbai`. */
 export type SiteId = Brand<string, "SiteId">;
-/** The two nodes that are no sites, and that faults can name all the same. `edge` is where the world's clients are. */
+/** Nodes that are not sites but can be the target of a fault. `edge` hosts the external clients. */
 export const outsiders = ["coordinator", "edge"] as const;
 export type Outsider = (typeof outsiders)[number];
 /** A node of the topology. */
@@ -20,7 +20,7 @@ export type PodId = Brand<string, "PodId">;
 export type SeatId = Brand<string, "SeatId">;
 /** One client's ordered stream of operations. */
 export type SessionId = Brand<string, "SessionId">;
-/** `session:n`: names an operation, and the version it writes, everywhere and for ever. */
+/** `session:n`: uniquely identifies an operation and the version that it writes. */
 export type OpId = Brand<string, "OpId">;
 
 export function isOutsider(node: string): node is Outsider {

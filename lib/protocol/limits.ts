@@ -2,51 +2,51 @@
 export const limits = {
   keyChars: 128,
   valueBytes: 16 * 1024,
-  /** Letters of the shared page: as last write wins keeps it, it travels in one frame. */
+  /** Length of the shared page. Its last-write-wins version must fit in one frame. */
   pageChars: 16 * 1024,
   keysPerSite: 10_000,
-  /** Of a merge function that somebody wrote. */
+  /** Source length of a user-written merge function. */
   codeChars: 4_000,
-  /** Of a lesson that somebody made, as JSON or YAML. */
+  /** Size of a custom lesson, as JSON or YAML. */
   lessonBytes: 256 * 1024,
   sitesPerPod: 40,
   podsPerLab: 20,
-  /** Links one tab keeps: to everybody in the largest pod. */
+  /** Enough for a full mesh in the largest pod. */
   linksPerTab: 40,
-  /** Of these so many may be direct paths: a tab's processor and its browser bear no more. The others are relayed. */
+  /** More WebRTC connections would overload a tab. The remaining links are relayed. */
   directPathsPerTab: 12,
-  /** In a pod of up to so many sites pages are told of every link; in a larger one of those that are not simply up. */
+  /** Snapshots list every link up to this pod size, and above it only those that are not plainly up. */
   sitesWithAllLinksTold: 12,
   /** One frame on any wire. Larger `stream` messages travel as fragments of this size. */
   frameBytes: 48 * 1024,
   /** Anything longer than this arriving in one piece is dropped unread. */
   frameBytesMax: 64 * 1024,
-  /** Levels of JSON in one message to the server; a value has at most 32, and what carries it a few more. */
+  /** JSON nesting in a message to the server: 32 levels for a value, plus its envelope. */
   messageDepth: 48,
   streamMessageBytes: 16 * 1024 * 1024,
-  /** Entries or operations kept for catching up; a peer further behind gets a full copy. */
+  /** Log entries retained for catch-up. A peer that is further behind gets a full sync. */
   logEntries: 5_000,
-  /** The same log's size; a peer that needs what no longer fits gets a full copy. */
+  /** The size limit of the same log. */
   logBytes: 8 * 1024 * 1024,
   entriesPerMessage: 64,
-  /** Operations a site keeps open at once before it refuses more. */
+  /** In-flight operations per site. */
   pendingOps: 1_000,
   /** Messages waiting on one link before replication datagrams are dropped. */
   linkQueueBytes: 1024 * 1024,
   discardedShown: 200,
   receiptsKept: 500,
-  /** Receipts in one report; the oldest go. */
+  /** Receipts per report. The oldest are dropped. */
   receiptsReported: 10_000,
-  /** Values that one key keeps side by side: from the first number on a note says so, at the second a write is refused. */
+  /** Siblings per key: the first limit adds a note, and the second rejects writes. */
   siblingsWarn: 5,
   siblingsMost: 12,
-  /** Pieces of a Yjs document, overwritten ones included; each takes about 190 bytes of memory. */
+  /** Items in a Yjs document, including overwritten ones. Each takes about 190 bytes of memory. */
   documentItems: 250_000,
-  /** What all the traffic of a scenario may ask for. */
+  /** A scenario's total traffic rate. */
   operationsPerSec: 5_000,
-  /** Operations of a run on the command line, times its sites and two more: some 4 KB of memory each, and so about a gigabyte. */
+  /** Operations × (sites + 2) in a CLI run. At about 4 KB each, this is roughly 1 GB of memory. */
   operationsAtSites: 250_000,
-  /** Trace events kept of one pod; the oldest go first, and a note in the trace says so. */
+  /** Beyond this, the oldest events are dropped and a note in the trace says so. */
   traceEventsPerPod: 200_000,
   /** One batch of trace events from a seat, encoded: it must fit one frame. */
   traceBatchBytes: 48 * 1024,

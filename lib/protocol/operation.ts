@@ -11,9 +11,8 @@ import { vectorSchema } from "./vector";
 const stamp = z.number().check(z.gte(-(2 ** 52)), z.lte(2 ** 52));
 
 /**
- * Many writers: what an answer rests on, for the session that got it. Active-active: the writes that the
- * site had (a read) or the one just made. Quorum: the stamp of the version made or seen. Marks of another
- * generation mean nothing any more.
+ * The state that a response depends on, for session guarantees. Active-active sets `seen` to the site's version
+ * vector (read) or the new write. Quorum sets `stamp` to the version's timestamp. Valid only within its generation.
  */
 const sessionMarkSchema = z.object({
   generation: z.int().check(z.gte(0)),
@@ -22,13 +21,13 @@ const sessionMarkSchema = z.object({
 });
 export type SessionMark = z.infer<typeof sessionMarkSchema>;
 
-/** A version of a key by its stamp; of two with one stamp only those who hold both know the newer. */
+/** A version and its timestamp. Only a site that holds both versions can break a timestamp tie. */
 const stampedVersion = z.object({ stamp, version: z.string() });
 export type StampedVersion = z.infer<typeof stampedVersion>;
 
 /**
- * What a session has written and read, as it brings it along (Terry et al. 1994: the write vector and the
- * read vector of Bayou). With quorums only the key of the operation counts.
+ * A session's write and read vectors (Bayou, Terry et al. 1994). In quorum mode, `stamps` covers only the operation's
+ * key.
  */
 export const sessionPastSchema = z.object({
   generation: z.int().check(z.gte(0)),
@@ -82,7 +81,7 @@ const operations = z.discriminatedUnion("f", [
   z.strictObject({ f: z.literal("reserve"), key, amount: integer.check(z.gte(1)) }),
 ]);
 
-/** What a client asks of one key. The names are public: scripts and scenario files use them. */
+/** A client operation on one key. The names are public: scripts and scenario files use them. */
 export const operationSchema = operations.check(
   z.refine(isWholeText, "expected valid Unicode, without lone surrogates"),
 );
@@ -116,10 +115,10 @@ export function argOf(op: Operation): Json {
   }
 }
 
-/** One writer: the place in the log that the answer rests on. It becomes the session's token. */
+/** Primary-replica: the log position that the response reflects. It becomes the session token. */
 const position = z.optional(positionSchema);
 
-/** What an operation came to. `version` is the id of the write made or seen; null is the initial state. */
+/** An operation's result. `version` is the id of the write made or read, or null for the initial state. */
 export const outcomeSchema = z.discriminatedUnion("status", [
   z.object({
     status: z.literal("ok"),
@@ -131,15 +130,15 @@ export const outcomeSchema = z.discriminatedUnion("status", [
     servedBy: z.string(),
     epoch: z.int(),
     position,
-    /** Many writers: what the session has read of the key now. It comes back with the session's next write. */
+    /** Multi-writer modes: the key's causal context, to be sent with the session's next write. */
     context: z.optional(vectorSchema),
-    /** Many writers with session guarantees: what the answer rests on. It becomes the session's token. */
+    /** Multi-writer modes with session guarantees: merged into the session token. */
     mark: z.optional(sessionMarkSchema),
   }),
   z.object({
     status: z.enum(["fail", "unknown"]),
     error: z.enum(errorCodeNames),
-    /** One sentence for the person who asked. */
+    /** A user-facing explanation. */
     why: z.string(),
     value: z.pipe(
       z.unknown(),
@@ -154,7 +153,7 @@ export const outcomeSchema = z.discriminatedUnion("status", [
 ]);
 export type Outcome = z.infer<typeof outcomeSchema>;
 
-/** The outcome of an operation to which no site gave one. */
+/** The outcome of an operation that no site answered. */
 export function unserved(
   status: "fail" | "unknown",
   error: ErrorCode,

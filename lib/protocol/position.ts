@@ -1,7 +1,7 @@
 import * as z from "zod/mini";
 import { siteIdSchema } from "./ids";
 
-/** A place in a log. `lsn` alone cannot tell two histories apart, so the epoch belongs to it. */
+/** A log position. It includes the epoch, because an LSN alone cannot distinguish divergent histories. */
 export const positionSchema = z.object({ epoch: z.int().check(z.gte(0)), lsn: z.int().check(z.gte(0)) });
 export type Position = z.infer<typeof positionSchema>;
 
@@ -14,9 +14,8 @@ export function comparePositions(a: Position, b: Position): number {
 }
 
 /**
- * A reign is the time for which one site is primary. A log's history names each by its epoch, its primary and the
- * first lsn that it may have written. Where the sites elect their primary two can reign in one epoch, so the epoch
- * alone names no reign.
+ * One site's tenure as primary: its epoch, the site (`by`) and the first LSN it could write. The epoch alone is not
+ * unique, because when sites elect the primary, two can hold the role in the same epoch.
  */
 export const reignSchema = z.object({
   epoch: z.int().check(z.gte(0)),

@@ -15,16 +15,15 @@ export function confirmationsNeeded(
 }
 
 /**
- * How many of the recorded voters must have told how far their logs reach, none of them obeying the
- * former primary any more, before the furthest of them may succeed it. A write was acknowledged by `k`
- * of `n` voters, so any `n - k + 1` of them hold one that has it, and the furthest has it too (Patroni's
- * quorum mode; the argument stands in `lib/engine/SPEC.md`, E90).
+ * How many sync set members must stop following the old primary and report their position before the most advanced
+ * can be promoted. A write was confirmed by `k` of `n`, so any `n - k + 1` include one that has it (Patroni's quorum
+ * mode; see E90 in the engine SPEC).
  */
 export function votersToHear(sync: { readonly rule: Rule; readonly count: number }, voters: number): number {
   return voters - confirmationsNeeded(sync, voters) + 1;
 }
 
-/** The entry up to which at least `needed` of these confirm everything; needs no one: infinity. */
+/** The highest LSN that at least `needed` replicas have confirmed. Infinity if none are needed. */
 export function confirmedByAtLeast(needed: number, confirmed: readonly number[]): number {
   if (needed <= 0) return Number.POSITIVE_INFINITY;
   return [...confirmed].sort((a, b) => b - a)[needed - 1] ?? 0;

@@ -22,9 +22,9 @@ export type Quantiles = z.infer<typeof quantilesSchema>;
 const reportOpSchema = z.object({
   id: z.string(),
   session: z.string(),
-  /** The site the client sits in, or `route` for a client of the world. */
+  /** The client's site, or `route` for an external client. */
   site: z.string(),
-  /** The city in which a client of the world lives; absent where nobody says. */
+  /** An external client's home city, if specified. */
   home: z.optional(z.string()),
   f: z.string(),
   key: z.string(),
@@ -51,8 +51,8 @@ const roleChangeSchema = z.object({
 export type RoleChange = z.infer<typeof roleChangeSchema>;
 
 /**
- * A fault after which writes that were succeeding no longer did, and how the cluster came out of it.
- * A phase that was not reached, or not seen, is null; `rtoMs` is null while the incident is open.
+ * A fault that interrupted writes, and the phases of recovery. A phase is null if it was not reached or observed.
+ * `rtoMs` is null while the incident is open.
  */
 const incidentSchema = z.object({
   fault: z.string(),
@@ -79,14 +79,16 @@ const metricsSchema = z.object({
   availabilityReads: share,
   nines: z.nullable(z.number().check(z.gte(0))),
   lostWrites: count,
-  /** Writes that a rule dropped unseen, that it merged with concurrent ones, and that it left side by side, or hid as conflicts. */
+  /**
+   * Concurrent writes that were silently dropped, merged automatically, or retained as siblings or hidden conflicts.
+   */
   silentConflicts: count,
   autoMerges: count,
   siblings: count,
-  /** Writes by which somebody settled what stood side by side. */
+  /** Writes that resolved siblings. */
   settlements: count,
   staleReads: count,
-  /** The longest time in which nobody had a write saved though somebody asked, and that of the worst-off city's people. */
+  /** The longest time with write attempts but no acknowledgement: overall, and for the worst-affected city. */
   downMs: z.number().check(z.gte(0)),
   worstMs: z.number().check(z.gte(0)),
   unknownOps: count,
@@ -102,7 +104,7 @@ const metricsSchema = z.object({
 });
 export type Metrics = z.infer<typeof metricsSchema>;
 
-/** The metrics that are one number: what an expectation may name. */
+/** The scalar metrics, which expectations can refer to. */
 export const metricNames = [
   "availabilityWrites",
   "availabilityReads",
@@ -124,7 +126,7 @@ export const metricNames = [
   "bytes",
 ] as const satisfies readonly (keyof Metrics)[];
 
-/** What became of every acknowledged write; the parts add up to `ackedWrites`. */
+/** The outcome of every acknowledged write. The parts add up to `ackedWrites`. */
 const ledgerSchema = z.object({
   ackedWrites: count,
   surviving: count,
@@ -142,12 +144,12 @@ export const receiptSchema = z.object({
   key: z.string(),
   merge: z.string(),
   outcome: z.enum(["kept", "overwritten", "merged", "sibling", "refused"]),
-  /** The write that is shown instead, or beside it; else null. */
+  /** The winning or sibling write, if any. */
   by: z.nullable(z.string()),
   why: z.string(),
 });
 
-/** What a history is held against; the meaning of each stands in `lib/history/checks`. */
+/** The consistency checks that are run on a history. */
 export const checkNames = [
   "linearizable",
   "sequential",
@@ -193,12 +195,12 @@ const judgedSchema = z.object({
     z.object({ expectation: z.record(z.string(), z.unknown()), ok: z.boolean(), actual: z.unknown() }),
   ),
 });
-/** What was found in one run. */
+/** The analysis of one run. */
 export type Report = z.infer<typeof judgedSchema>;
 
-/** What one run came to, with a replay of its writes under every merge rule. */
+/** A report plus a replay of the run's writes under every merge rule. */
 export const reportSchema = z.extend(judgedSchema, {
-  /** By rule: the keys as it shows them in the end. */
+  /** The final keys and values under each rule. */
   merges: z.record(z.string(), z.record(z.string(), z.json())),
   receipts: z.array(receiptSchema),
 });

@@ -3,12 +3,12 @@ import type { Cluster } from "./cluster";
 import type { SiteId } from "./ids";
 import type { View } from "./view";
 
-/** Places that each member has on the ring, so that keys spread evenly over few members. */
+/** Virtual nodes spread the keys evenly even over few members. */
 const placesPerMember = 16;
 
 type RingPoint = { readonly at: number; readonly site: SiteId };
 
-/** Every member in the order in which it is asked to hold a key: the first `n` own it, the next stand in. */
+/** `from` gives a key's preference list: the first `n` sites are its replicas, and the rest are fallbacks. */
 export type Ring = { readonly from: (key: string) => readonly SiteId[] };
 
 /** Consistent hashing (Dynamo, section 4.2): each key belongs to the members that follow it on a circle. */
@@ -18,7 +18,7 @@ export function createRing(members: readonly SiteId[]): Ring {
       Array.from({ length: placesPerMember }, (_, i): RingPoint => ({ at: hash32(`${site} ${i}`), site })),
     )
     .sort((a, b) => a.at - b.at || (a.site < b.site ? -1 : 1));
-  /** By place, each worked out when a key first falls there. */
+  /** Lazily computed preference lists, by starting point. */
   const orders = new Map<number, readonly SiteId[]>();
 
   function orderFrom(first: number): readonly SiteId[] {
@@ -46,9 +46,8 @@ export function regionOf(members: readonly SiteId[], site: SiteId): 0 | 1 {
 }
 
 /**
- * The sites that hold a key: `n` members from the ring on, or all where there are no more. With a scope
- * that knows regions each region holds its half of them, the first region the odd one (Cassandra's
- * `NetworkTopologyStrategy`). While a change of mode is prepared everybody holds everything.
+ * A key's replicas: the first `n` of its preference list. With a region-aware scope, each region holds half, and the
+ * first gets the odd one (Cassandra's `NetworkTopologyStrategy`). While draining, every member holds every key.
  */
 export function ownersOf(view: Pick<View, "members" | "cluster" | "phase">, ring: Ring, key: string) {
   const { members, cluster, phase } = view;
@@ -62,12 +61,12 @@ export function ownersOf(view: Pick<View, "members" | "cluster" | "phase">, ring
   return [...first, ...second];
 }
 
-/** True where members hold only a part of the keys each, so that they show different ones. */
+/** True if each member holds only a subset of the keys. */
 function isPartial({ mode, quorum }: Cluster, members: number): boolean {
   return mode === "quorum" && quorum.n < members;
 }
 
-/** The members that should show each key: all of them, unless each holds only a part. */
+/** Returns a function that maps a key to the members that should hold it. */
 export function placementOf(
   view: Pick<View, "members" | "cluster" | "phase">,
 ): (key: string) => readonly SiteId[] {

@@ -10,19 +10,19 @@ import { comparePositions, positionSchema } from "./position";
 import { type Vector, vectorSchema } from "./vector";
 
 /**
- * What a client's session brings along with each operation, so that it may roam: the farthest position
- * that it has written or read (Cosmos DB's session token, MongoDB's `afterClusterTime`), and how long
- * ago it last wrote, by its own clock, which spares two sites from comparing theirs.
+ * Sent with each operation so that a session can move between sites. Holds the highest position written or read
+ * (Cosmos DB's session token, MongoDB's `afterClusterTime`) and the time since the last write, measured by the client
+ * so that sites need not compare clocks.
  */
 export const sessionTokenSchema = z.object({
   position: z.nullable(positionSchema),
   sinceWriteMs: z.nullable(z.number().check(z.gte(0))),
   /**
-   * Many writers: what the session has read of the key it is about to write (Riak's context); absent
-   * where it has not. `held` is a person who settles whatever the site holds.
+   * Multi-writer modes: the causal context from reading the key, if any (as in Riak). `held` marks a manual
+   * resolution, which replaces every version at the site.
    */
   context: z.optional(z.union([z.literal("held"), vectorSchema])),
-  /** Many writers with session guarantees; absent where the session has done nothing yet. */
+  /** Multi-writer modes with session guarantees. Absent for a new session. */
   past: z.optional(sessionPastSchema),
 });
 export type SessionToken = z.infer<typeof sessionTokenSchema>;
@@ -32,20 +32,20 @@ export const newSession: SessionToken = { position: null, sinceWriteMs: null };
 
 /** The tokens of the sessions that one client, seat or edge drives. */
 export type SessionTokens = {
-  /** What the session brings along now, to an operation on `key`. */
+  /** The token to send with an operation on `key`. */
   readonly of: (session: string, key?: string) => SessionToken;
-  /** The session has learnt what became of its operation. */
+  /** Updates the session's token from an operation's outcome. */
   readonly learn: (session: string, op: Operation, outcome: Outcome) => void;
 };
 
 type Memory = Pick<SessionToken, "position"> & {
   readonly wroteMs: number | null;
-  /** What was read of each key, the latest last. */
+  /** Causal context per key, least recently used first. */
   readonly contexts: ReadonlyMap<string, Vector>;
   readonly past: Past | null;
 };
 
-/** Marks of the newest generation that the session has met. */
+/** The accumulated marks of the newest generation that the session has seen. */
 type Past = Pick<SessionPast, "generation" | "wrote" | "read"> & {
   readonly stamps: ReadonlyMap<string, SessionPast["stamps"]>;
 };
@@ -55,16 +55,16 @@ type Answer = Extract<Outcome, { status: "ok" }>;
 const nothing: Memory = { position: null, wroteMs: null, contexts: new Map(), past: null };
 const unstamped: SessionPast["stamps"] = { wrote: null, read: null };
 
-/** Keys of which a session remembers the newest stamp (quorum): the guarantee ends before the memory does. */
+/** Quorum mode: timestamps retained per session. This bounds memory, and guarantees lapse for evicted keys. */
 const stampsKept = 1000;
 
-/** A session forgets what it read of a key before so many others, and then writes it unread. */
+/** Causal contexts retained per session. A write to an evicted key is a blind write. */
 const contextsKept = 100;
 
-/** A session that was pushed out by newer ones starts again, like a client that lost its token. */
+/** An evicted session starts again, like a client that has lost its token. */
 const sessionsKept = 1000;
 
-/** Keeps the tokens of the sessions used last. `nowMs` is any clock that only goes forward. */
+/** An LRU store of session tokens. `nowMs` must be monotonic. */
 export function createSessionTokens(nowMs: () => number): SessionTokens {
   const sessions = new Map<string, Memory>();
   return {
@@ -93,7 +93,7 @@ export function createSessionTokens(nowMs: () => number): SessionTokens {
 }
 
 function after(before: Memory, op: Operation, outcome: Outcome, nowMs: number): Memory {
-  // A write without an answer may have happened: its session wants to see it all the same.
+  // A write with an unknown outcome may have been applied, so read-your-writes must cover it.
   const wroteMs = op.f !== "get" && outcome.status !== "fail" ? nowMs : before.wroteMs;
   const contexts = contextsAfter(before.contexts, op.key, outcome);
   if (outcome.status !== "ok" && outcome.error === "SESSION_LOST") return { ...nothing, wroteMs, contexts };
@@ -104,7 +104,7 @@ function after(before: Memory, op: Operation, outcome: Outcome, nowMs: number): 
   return { position: isFarther ? position : before.position, wroteMs, contexts, past };
 }
 
-/** The session's past with one more answer in it. */
+/** Merges a response's mark into the session's read and write history. */
 function pastAfter(before: Past | null, { f, key }: Operation, { mark, version }: Answer): Past | null {
   if (mark === undefined || mark.generation < (before?.generation ?? 0)) return before;
   const { generation, seen = {}, stamp } = mark;

@@ -1,6 +1,6 @@
 /**
- * Every setting of a server, an environment variable each, in words: for `npm start -- --help` and the docs. What is
- * typed stands in backticks.
+ * Help text for each server environment variable, used by `npm start -- --help` and the docs. Backticks mark
+ * literals.
  */
 export const settingTexts = {
   PORT: "Port for the web server (TCP) and the built-in STUN responder (UDP). Default 3000; 0 picks a free one.",

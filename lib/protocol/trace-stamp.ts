@@ -2,10 +2,10 @@ import * as z from "zod/mini";
 import type { Json } from "../kernel/json";
 import { nodeIdSchema } from "./ids";
 
-/** Where and when, on the observer's clock. */
+/** The fields common to all trace events. `atMs` is on the observer's clock, accurate to ±`errMs`. */
 export const stamp = {
   site: nodeIdSchema,
-  /** The site's own counter: from 1, no gaps. */
+  /** Per-site event number, starting at 1 with no gaps. */
   e: z.int().check(z.gte(1)),
   vc: z.record(z.string(), z.int()),
   atMs: z.number(),
@@ -19,7 +19,7 @@ export const json = z.pipe(
   z.transform((value) => (value ?? null) as Json),
 );
 
-/** The one kind of event that a seat is sent. It stands apart from the others, whose schemas no phone needs to load. */
+/** The only event kind sent to seats. Defined separately so that phones need not load the other schemas. */
 export const faultEventSchema = z.object({
   ...stamp,
   kind: z.literal("fault"),

@@ -8,18 +8,18 @@ import { faultEventSchema, json, stamp } from "./trace-stamp";
 import { roleSchema } from "./view";
 
 const byCity = z.record(z.string(), z.int());
-/** What everything up to an event had come to, so that figures need nothing that is older than it. */
+/** Running totals at an event, so that metrics survive the truncation of earlier events. */
 const countedSchema = z.object({
   figures: podFiguresSchema,
-  /** The longest time without a saved write. */
+  /** The longest time without an acknowledged write. */
   outage: z.nullable(outageSchema),
-  /** The longest time in which the people of one city had none saved. Absent in older traces. */
+  /** The longest such time for the clients of one city. Absent in older traces. */
   wait: z.optional(z.nullable(z.object({ site: siteIdSchema, fromMs: z.number(), toMs: z.number() }))),
   savedBy: byCity,
-  /** Whose saved writes are gone: how many of each city's, and the latest of them with their reasons. Absent in older traces. */
+  /** Lost write counts per city, and the latest losses with their reasons. Absent in older traces. */
   lostBy: z.optional(byCity),
   losses: z.optional(z.array(cityLossSchema)),
-  /** Both counts without the world's clients. Absent in older traces. */
+  /** Both counts without background traffic. Absent in older traces. */
   students: z.optional(z.object({ savedBy: byCity, lostBy: byCity })),
 });
 export type Counted = z.infer<typeof countedSchema>;
@@ -32,11 +32,11 @@ const operationFields = {
 };
 
 /**
- * What happened, where and when. The kinds are public: recorded traces keep them. One object a kind, not two that
- * are put together: the server checks some thousand events a second.
+ * A trace event. The kinds are public, because recorded traces contain them. Each is a flat object schema rather than
+ * an intersection, since the server validates thousands of events a second.
  */
 export const traceEventSchema = z.discriminatedUnion("kind", [
-  /** `home`: the city in which a client of the world lives. */
+  /** `home` is an external client's city. */
   z.object({ ...stamp, kind: z.literal("invoke"), ...operationFields, home: z.optional(siteIdSchema) }),
   z.object({
     ...stamp,
@@ -74,25 +74,22 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     position: positionSchema,
     /** The write's causal context: its author had seen what this version vector covers. */
     shadow: z.record(z.string(), z.int()),
-    /** The stream whose `position.lsn`th write it is, where each site counts writes of its own. */
+    /** In multi-writer modes, the stream in which `position.lsn` is the sequence number. */
     stream: z.optional(z.string()),
-    /**
-     * What its session had read of the key, perhaps at another site. Only under rules by which a write replaces just
-     * what its session had read.
-     */
+    /** The causal context that the session had read, possibly at another site. Only for rules that use it. */
     read: z.optional(z.record(z.string(), z.int())),
     /** The operation itself, so that a trace alone can be replayed. */
     f: z.string(),
     arg: json,
     wallMs: z.number(),
     epoch: z.int(),
-    /** The version this site showed for the key just before (null: none): what this write met here. */
+    /** The key's visible version at this site just before the write, or null. */
     over: z.nullable(z.string()),
-    /** The version it shows now; not this write's where the merge rule preferred the other. */
+    /** The visible version afterwards. It is another write's if this one lost the merge. */
     shows: z.nullable(z.string()),
-    /** The writes that now stand side by side at this site, with nobody having chosen; absent where one stands. */
+    /** The key's unresolved siblings at this site, if any. */
     beside: z.optional(z.array(z.string())),
-    /** An `append` that settled writes which stood side by side: those. */
+    /** The siblings that this `append` resolved. */
     settled: z.optional(z.array(z.string())),
   }),
   z.object({ ...stamp, kind: z.literal("persist"), position: positionSchema, records: z.int() }),
@@ -111,7 +108,7 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     role: roleSchema,
     epoch: z.int(),
     reason: z.string(),
-    /** Where the log of a site that has just become primary ends: what lies beyond is not in its history. */
+    /** The end of a new primary's log. Later entries are not in its history. */
     end: z.optional(positionSchema),
   }),
   z.object({
@@ -119,16 +116,16 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     kind: z.literal("view"),
     number: z.int(),
     epoch: z.int(),
-    /** Of the data: positions of two generations cannot be compared. Absent in traces of other makers. */
+    /** The data generation. Positions are comparable only within one. Absent in third-party traces. */
     generation: z.optional(z.int()),
     /** The site with whose data this generation began; absent where it began empty, and in older traces. */
     seed: z.optional(siteIdSchema),
     primary: z.nullable(siteIdSchema),
     members: z.array(siteIdSchema),
     mode: z.string(),
-    /** The rule that decides between concurrent writes from now on, where there are several writers. */
+    /** The merge rule from this view on, in multi-writer modes. */
     merge: z.string(),
-    /** Only where `lww` asks first which version has had more updates, and then the clock. */
+    /** Set if `lww` compares update counts before timestamps. */
     byUpdates: z.optional(z.literal(true)),
     phase: z.string(),
     reason: z.string(),
@@ -145,13 +142,13 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     ...stamp,
     kind: z.literal("note"),
     text: z.string().check(z.maxLength(500)),
-    /** The coordinator's, where it says that from now on some site can save a write, or none. */
+    /** From the coordinator: the cluster became writable or unwritable. */
     canWrite: z.optional(z.boolean()),
-    /** The coordinator's, where events before this one are no longer kept. */
+    /** From the coordinator, when earlier events have been dropped. */
     counted: z.optional(countedSchema),
-    /** A site has taken data in as a whole, with no `apply` of each write: those that this version vector covers. */
+    /** The version vector of a full sync, whose writes get no `apply` events. */
     holds: z.optional(z.record(z.string(), z.int())),
-    /** A seed's, beside `holds`: the generation that begins with just those writes. */
+    /** From a seed site: the generation that starts with exactly the writes in `holds`. */
     begins: z.optional(z.int()),
     /** From the coordinator: a student carried out this step of the lesson, so the fault was intended. */
     byHand: z.optional(z.object({ verb: z.string(), site: siteIdSchema })),
@@ -164,11 +161,11 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
 ]);
 const stampSchema = z.object(stamp);
 export type TraceStamp = z.infer<typeof stampSchema>;
-/** A write tells its own `wallMs`, which takes the place of the observer's. */
+/** A write has its own `wallMs`, which replaces the observer's. */
 type WithoutStamp<Event> = Event extends { readonly kind: "append" | "apply" }
   ? Omit<Event, Exclude<keyof TraceStamp, "wallMs">>
   : Omit<Event, keyof TraceStamp>;
-/** What happened, without who and when. */
+/** A trace event without its site and clocks. */
 export type TraceBody = WithoutStamp<z.infer<typeof traceEventSchema>>;
 export type TraceKind = TraceBody["kind"];
 export type TraceEvent = TraceStamp & TraceBody;

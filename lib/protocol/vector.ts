@@ -2,12 +2,12 @@ import * as z from "zod/mini";
 import { isInside } from "../kernel/changes";
 
 /**
- * A version vector: how many writes of each site are covered. Absent means none. In active-active a
- * site that lost its disk counts on under a new name (`mumbai#3`), hence the longer keys.
+ * A version vector: the number of writes covered per site, 0 if absent. An active-active site that loses its disk
+ * continues under a new name (`mumbai#3`), so keys can be longer than site ids.
  */
 export type Vector = Record<string, number>;
 
-/** One check for the whole: with a schema for each count, reading a write of forty cities took longer than merging it. */
+/** A single predicate: with a schema per counter, validating a 40-site write would cost more than merging it. */
 export const vectorSchema = z.custom<Vector>(
   (value) =>
     isInside(value) &&

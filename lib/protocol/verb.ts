@@ -6,16 +6,13 @@ import { operationKeySchema, operationSchema, valueSchema } from "./operation";
 const pct = z.number().check(z.gte(0), z.lte(100));
 const ms = z.number().check(z.gte(0), z.lte(60_000));
 
-/**
- * What can be done to a running pod, in a scenario's timeline and from the console alike.
- * `do` names the verb.
- */
+/** The actions on a running pod, shared by scenario timelines and the console. */
 export const verbSchema = z.discriminatedUnion("do", [
   z.strictObject({
     do: z.literal("op"),
     session: sessionIdSchema,
     site: z.union([z.literal("route"), siteIdSchema]),
-    /** The city in which a client of the world lives. */
+    /** An external client's home city. */
     home: z.optional(siteIdSchema),
     op: operationSchema,
   }),
@@ -73,7 +70,7 @@ export const verbSchema = z.discriminatedUnion("do", [
     jumpMs: z.optional(z.number().check(z.gte(-86_400_000), z.lte(86_400_000))),
     driftPpm: z.optional(z.number().check(z.gte(-200_000), z.lte(200_000))),
   }),
-  /** A slow disk: every commit takes `delayMs`; 0 is the disk's own pace. */
+  /** A slow disk: every commit takes `delayMs`. 0 clears the fault. */
   z.strictObject({ do: z.literal("disk"), site: siteIdSchema, delayMs: ms }),
   /** A slow replica: it applies this many entries a second; null is without a limit. */
   z.strictObject({
@@ -85,7 +82,7 @@ export const verbSchema = z.discriminatedUnion("do", [
   /** Operator actions: make this site primary again; let it rejoin as a replica. */
   z.strictObject({ do: z.literal("failback"), site: siteIdSchema }),
   z.strictObject({ do: z.literal("rejoin"), site: siteIdSchema }),
-  /** A person settles a key at a site: `value` replaces everything that the site holds of it. */
+  /** Manual conflict resolution: `value` replaces every version of the key at this site. */
   z.strictObject({
     do: z.literal("resolve"),
     site: siteIdSchema,
@@ -95,6 +92,6 @@ export const verbSchema = z.discriminatedUnion("do", [
   z.strictObject({ do: z.literal("configure"), cluster: clusterPatchSchema }),
 ]);
 export type Verb = z.infer<typeof verbSchema>;
-/** The session in whose name a person settles keys. */
+/** The session to which manual resolutions are attributed. */
 export const settler = "settled-by-hand" as SessionId;
 export type VerbOf<Name extends Verb["do"]> = Extract<Verb, { do: Name }>;

@@ -3,7 +3,7 @@ import { clusterSchema } from "./cluster";
 import { siteIdSchema } from "./ids";
 import { limits } from "./limits";
 
-/** What became of a site, kept apart from its role. */
+/** A site's health, which is independent of its role. */
 export const statusSchema = z.enum([
   "alive",
   "suspect",
@@ -15,7 +15,7 @@ export const statusSchema = z.enum([
 ]);
 export type Status = z.infer<typeof statusSchema>;
 
-/** True for a site that runs, as far as anybody knows: also one that is suspect or cut off. */
+/** True if the site is believed to be running, even if suspect or partitioned. */
 export function isHere({ status }: { readonly status: Status }): boolean {
   return status !== "dead" && status !== "asleep" && status !== "empty";
 }
@@ -23,35 +23,35 @@ export function isHere({ status }: { readonly status: Status }): boolean {
 export const roleSchema = z.enum(["primary", "replica", "candidate", "fenced", "rebuilding"]);
 export type Role = z.infer<typeof roleSchema>;
 
-/** The latest orderly change of the cluster. It ends the reign of the primary before it. */
+/** The latest planned reconfiguration. It ends the previous primary's tenure. */
 const changeSchema = z.object({
   /** The highest epoch known when it was made: every primary after it has a higher one. */
   above: z.int().check(z.gte(0)),
-  /** What was changed, for people: "Switched from postgres-async to etcd-raft". */
+  /** For display, such as "Switched from postgres-async to etcd-raft". */
   words: z.string(),
 });
 
 /**
- * What the coordinator has decided, and the only source of epochs. A site obeys the view with the
- * highest `number` it has seen and ignores every other.
+ * The coordinator's decision on membership and roles, and the source of epochs. A site follows only the view with the
+ * highest `number` that it has seen.
  */
 export const viewSchema = z.object({
   number: z.int().check(z.gte(0)),
-  /** Fencing number of the present reign. Never goes back, also across restarts of the server. */
+  /** The current primary's fencing token. Never decreases, even across server restarts. */
   epoch: z.int().check(z.gte(0)),
   /** Null while nobody may be promoted. In active-active every member is a primary and this is null. */
   primary: z.nullable(siteIdSchema),
   members: z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod)),
   cluster: clusterSchema,
   /**
-   * Rises when the kind of data a site holds changes (mode switch, reset). A site of an older
-   * generation copies everything from `seed` before it serves.
+   * Incremented on a mode switch or reset. A site on an older generation does a full sync from `seed` before it
+   * serves.
    */
   generation: z.int().check(z.gte(0)),
   seed: z.nullable(siteIdSchema),
   /** While `draining`, writes are refused with DRAINING so that a new configuration loses nothing. */
   phase: z.enum(["serving", "draining"]),
-  /** Null while the cluster is the one that the pod began with. */
+  /** Null until the pod is first reconfigured. */
   change: z.nullable(changeSchema),
   /** One sentence: why this view replaced the one before. */
   reason: z.string(),

@@ -4,7 +4,7 @@ import { limits } from "../limits";
 import { positionSchema } from "../position";
 import { roleSchema, viewSchema } from "../view";
 
-/** What one site believes of another. */
+/** A site's failure detector state for one peer. */
 const peerBeliefSchema = z.object({
   site: siteIdSchema,
   state: z.enum(["alive", "suspect", "dead"]),
@@ -15,14 +15,13 @@ const configuredSchema = z.object({ epoch: z.int().check(z.gte(0)), primary: z.n
 export type Configured = z.infer<typeof configuredSchema>;
 
 /**
- * Site to coordinator, once per `heartbeatMs`, ticked by a Worker and sent by the page; besides, at
- * once after connecting and after obeying a new view, so that decisions rest on fresh positions.
- * From the primary it is also the renewal of its lease, counted by the holder from `sentMono`.
+ * Sent every `heartbeatMs` (timed by a Worker), and immediately after connecting or adopting a view so that the
+ * coordinator has fresh positions. It also renews the primary's lease, which the primary measures from `sentMono`.
  */
 const heartbeat = z.object({
   type: z.literal("heartbeat"),
   incarnation: z.int().check(z.gte(1)),
-  /** Rises with each heartbeat of this incarnation. */
+  /** Sequence number within this incarnation. */
   beat: z.int().check(z.gte(1)),
   /** The site's own monotonic clock when it sent this; echoed, never interpreted. */
   sentMono: z.number(),
@@ -30,24 +29,24 @@ const heartbeat = z.object({
   epoch: z.int().check(z.gte(0)),
   generation: z.int().check(z.gte(0)),
   role: roleSchema,
-  /** End of the flushed log (one-writer modes). */
+  /** End of the flushed log (primary-replica modes). */
   position: positionSchema,
-  /** Equal texts mean equal data (many-writer modes); empty in one-writer modes. */
+  /** Equal digests mean equal data. Empty in primary-replica modes. */
   seenDigest: z.string().check(z.maxLength(64)),
-  /** With `ack: sync`, the primary asks that only these may succeed it (`lib/coordinator/SPEC.md`). */
+  /** With `ack: sync`, the primary requests that only these sites may succeed it. */
   syncSet: z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod)),
   hidden: z.boolean(),
-  /** How far readers here see the log: everything up to this entry is applied (one-writer modes). */
+  /** The last log entry that is applied and visible to reads (primary-replica modes). */
   appliedLsn: z.int().check(z.gte(0)),
-  /** A replica's stream: from whom, and whether anything has come of it lately; null where there is none. */
+  /** A replica's replication source, and whether it has sent anything recently. Null if there is none. */
   upstream: z.nullable(z.object({ site: siteIdSchema, ok: z.boolean() })),
-  /** What this site itself observes of others, where sites detect failures (`swim`, `monitors`). */
+  /** Filled in if sites run their own failure detector (`swim`, `monitors`). */
   peers: z.array(peerBeliefSchema).check(z.maxLength(limits.sitesPerPod)),
-  /** Whom the monitor beside this site names to clients that ask it; absent where none runs. */
+  /** The primary that this site's monitor reports to clients. Absent if it runs no monitor. */
   configured: z.optional(configuredSchema),
 });
 
-/** Site to coordinator on `pagehide`: the lease ends now, which alone allows promotion before the timeout. */
+/** Sent on `pagehide` to release the lease. This is the only way to allow promotion before the timeout. */
 const release = z.object({
   type: z.literal("release"),
   incarnation: z.int().check(z.gte(1)),
@@ -73,8 +72,8 @@ const beatReply = z.object({
 });
 const view = z.object({ type: z.literal("view"), view: viewSchema });
 /**
- * The operator asks a site to take its place again under view `viewNumber`: to give up what the surviving
- * history does not have and to stream from its upstream, whatever the `rejoin` axis made it wait for.
+ * Operator request to rejoin under view `viewNumber`: discard divergent writes and resume replication, overriding any
+ * wait imposed by the `rejoin` setting.
  */
 const rejoin = z.object({ type: z.literal("rejoin"), viewNumber: z.int().check(z.gte(0)) });
 

@@ -4,15 +4,15 @@ import { limits } from "../limits";
 import { verbSchema } from "../verb";
 import { actStepSchema, triedSchema } from "./lesson";
 
-/** What the world's clients do: shares of writes and reads, drawn over `keys`. */
+/** Relative weights of writes and reads in the background traffic. */
 export const trafficMixSchema = z.strictObject({
   put: z._default(z.number().check(z.gte(0), z.lte(1000)), 50),
   get: z._default(z.number().check(z.gte(0), z.lte(1000)), 50),
 });
 
-/** The console's own verbs, beside the verbs of a scenario's timeline. */
+/** Verbs that the console has in addition to the scenario verbs. */
 const consoleVerbSchema = z.discriminatedUnion("do", [
-  /** Open-loop operations of the world's clients, entering through `edge`; 0 a second is off. */
+  /** Open-loop background traffic through `edge`. A rate of 0 stops it. */
   z.strictObject({
     do: z.literal("traffic"),
     ratePerSec: z.number().check(z.gte(0), z.lte(200)),
@@ -28,7 +28,7 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   z.strictObject({ do: z.literal("phase"), name: z.string().check(z.minLength(1), z.maxLength(64)) }),
   z.strictObject({ do: z.literal("freeze") }),
   z.strictObject({ do: z.literal("unfreeze") }),
-  /** Empties data and faults; the class stays. */
+  /** Clears data and faults, but keeps the seats. */
   z.strictObject({ do: z.literal("reset") }),
   z.strictObject({ do: z.literal("lock") }),
   z.strictObject({ do: z.literal("unlock") }),
@@ -36,11 +36,11 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   /** Masks something that a student typed, or shows it again. The ids come from `GET …/student-text`. */
   z.strictObject({ do: z.literal("removeText"), id: z.string().check(z.maxLength(32)) }),
   z.strictObject({ do: z.literal("restoreText"), id: z.string().check(z.maxLength(32)) }),
-  /** "Heal everything": links, clocks, disks and pauses are as they were, and crashed sites start. */
+  /** "Heal everything": clears link, clock, disk and pause faults, and restarts crashed sites. */
   z.strictObject({ do: z.literal("repair") }),
-  /** So many more cities that the server itself runs. */
+  /** Adds cities run by the server. */
   z.strictObject({ do: z.literal("addBots"), count: z.int().check(z.gte(1), z.lte(limits.sitesPerPod)) }),
-  /** A lesson's next step, whatever it is; the one before; past the rest of the act. */
+  /** Lesson navigation. `skip` leaves out the rest of the act. */
   z.strictObject({ do: z.literal("next") }),
   z.strictObject({ do: z.literal("back") }),
   z.strictObject({ do: z.literal("skip") }),
@@ -51,14 +51,14 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
     id: z.string().check(z.maxLength(64)),
     step: z._default(actStepSchema, "predict"),
   }),
-  /** The function that the class runs where it has written one. */
+  /** Selects the merge function that the class runs. */
   z.strictObject({ do: z.literal("choose"), code: triedSchema.shape.code }),
-  /** The lesson's clock stands still: nothing breaks or heals by itself until it goes on. */
+  /** Pauses the lesson clock, and with it all scripted faults and repairs. */
   z.strictObject({ do: z.literal("stop") }),
   z.strictObject({ do: z.literal("go") }),
 ]);
 
-/** Everything that `POST /api/labs/CODE/command` accepts, its `pod` taken off. */
+/** The body of `POST /api/labs/CODE/command`, without `pod`. */
 export const commandVerbSchema = z.discriminatedUnion("do", [
   ...verbSchema.def.options,
   ...consoleVerbSchema.def.options,
@@ -69,7 +69,7 @@ export type Command = z.input<typeof commandVerbSchema> & {
   readonly pod?: PodId;
 };
 
-/** The part of a command's body that says which pod; the rest is the verb. */
+/** Extracts the target pod from a command's body. The rest is the verb. */
 export const commandTargetSchema = z.looseObject({
   do: z.string().check(z.maxLength(32)),
   pod: z.optional(podIdSchema),

@@ -13,8 +13,8 @@ const count = z.int().check(z.gte(0));
 const text = z.string().check(z.maxLength(300));
 
 /**
- * What a seat is asked to do: `by` its own city, or by `route` as an application's customer. `merge`: to write the
- * function of an exercise.
+ * The students' task. `by` sends operations to their own `site` or through the cluster's client `route`. A `merge`
+ * task is to write the function for `exercise`.
  */
 export const actTaskSchema = z.object({
   do: z.enum(["vote", "write", "book", "cart", "merge", "none"]),
@@ -25,10 +25,10 @@ export const actTaskSchema = z.object({
 });
 export type ActTask = z.infer<typeof actTaskSchema>;
 
-/** So many accidents judge a function. */
+/** The number of test cases that a merge function is run against. */
 export const accidents = 200;
 
-/** A function that a city has tried: how many accidents go wrong with it, and the digest of what it made of all. */
+/** A submitted merge function. `wrong` counts its failed test cases, and `made` is a digest of all its results. */
 export const triedSchema = z.object({
   code: z.string().check(z.minLength(1), z.maxLength(limits.codeChars)),
   wrong: count.check(z.lte(accidents)),
@@ -36,7 +36,7 @@ export const triedSchema = z.object({
 });
 export type Tried = z.infer<typeof triedSchema>;
 
-/** A function of a class, and how many cities have it; `isChosen`: it is the one that the class runs. */
+/** A merge function and how many cities submitted it. `isChosen` marks the one that the class runs. */
 export const classFunctionSchema = z.object({
   ...{ code: triedSchema.shape.code, wrong: triedSchema.shape.wrong },
   ...{ cities: count, isChosen: z.boolean() },
@@ -46,12 +46,12 @@ export type ClassFunction = z.infer<typeof classFunctionSchema>;
 const questionSchema = z.object({
   ask: text,
   answers: z.array(text).check(z.minLength(2), z.maxLength(4)),
-  /** What is going to break: "In a moment it dies." Null where nothing is. */
+  /** Announces the upcoming fault. Null if there is none. */
   soon: z.nullable(text),
 });
 export type ActQuestion = z.infer<typeof questionSchema>;
 
-/** `own`: those that the city's student wrote, and not the world's clients. Absent in older results. */
+/** `own` counts only the student's writes, without background traffic. Absent in older results. */
 const lossSchema = z.object({ site: siteIdSchema, count, own: z.optional(count) });
 
 const failoverSchema = z.object({
@@ -76,13 +76,13 @@ export function pendingIn({ sites, done }: HandStep): HandStep["sites"] {
   return sites.filter((site) => !done.includes(site));
 }
 
-/** What one act came to: measured from its trace, provisional until the act's last step. */
+/** An act's result, measured from its trace and provisional until the last step. `saved` means acknowledged. */
 export const actResultSchema = z.object({
-  /** What the class chose in place of the act's own system; `preset` is null for settings of its own. */
+  /** Set if the class replaced the act's system. `preset` is null for custom settings. */
   system: z.optional(z.object({ preset: z.nullable(text), words: text })),
-  /** How long no city could take a write, and where that time went; null where it never happened. */
+  /** How long no site accepted writes. `phases` breaks this down, and is null if there was no outage. */
   downMs: z.number().check(z.gte(0)),
-  /** The longest time in which the people of one city asked for writes and had none saved, and which city that was. */
+  /** The longest write outage seen by the clients of any one city, and that city. */
   worstMs: z.optional(z.number().check(z.gte(0))),
   worstCity: z.optional(z.nullable(siteIdSchema)),
   phases: z.nullable(z.object({ noticedMs: z.number(), decidedMs: z.number(), savedMs: z.number() })),
@@ -90,37 +90,37 @@ export const actResultSchema = z.object({
   isStillDown: z.optional(z.literal(true)),
   /** The act's first failover after a crash or isolation of the primary. */
   failover: z.optional(failoverSchema),
-  /** Sites whose record has not arrived. While there are any, the figures are provisional. */
+  /** Sites whose trace has not arrived. While there are any, the metrics are provisional. */
   missing: z.optional(z.array(siteIdSchema)),
-  /** How often somebody else came to lead, and how long a customer waited after the break until a write was saved. */
+  /** The number of primary changes, and the clients' wait from the fault to their next acknowledged write. */
   leaderChanges: z.optional(count),
   customersWaitMs: z.optional(z.nullable(z.number())),
   saved: count,
   lostWrites: count,
-  /** Saved writes whose fate is unknown: their city left before it had sent all of its trace. */
+  /** Acknowledged writes with an unknown outcome, because their city left before uploading its whole trace. */
   unknownWrites: z.optional(count),
-  /** Whose acknowledged writes are gone, by the city that made them, most first. */
+  /** Lost acknowledged writes by originating city, most first. */
   lostBy: z.array(lossSchema),
-  /** One sentence: why they are gone. */
+  /** Why they were lost, in one sentence. */
   cause: z.nullable(text),
-  /** Stale reads, and all that were answered, since the break. What a write took is measured since then, too. */
+  /** `staleReads`, `reads` and write latency are measured from the fault onwards. */
   staleReads: count,
   reads: z.optional(count),
   conflicts: count,
   writeP50Ms: z.nullable(z.number()),
-  /** Writes that ended without being saved. */
+  /** Writes that ended without an acknowledgement. */
   refused: z.optional(count),
-  /** Writes asked between the first break and what the act did next, and how many were saved within a second. */
+  /** Writes issued between the first fault and the next step, and how many were acknowledged within a second. */
   atOnce: z.optional(z.object({ asked: count, saved: count })),
-  /** How many cities took writes, and what one took there and in the others. */
+  /** The number of sites that accepted writes, and the write latency there (`nearMs`) and elsewhere (`farMs`). */
   writers: z.optional(count),
   nearMs: z.optional(z.nullable(z.number())),
   farMs: z.optional(z.nullable(z.number())),
-  /** The parts of the last cut, and which of them still saved writes shortly before its end. */
+  /** The sides of the last partition, and whether each was acknowledging writes shortly before it healed. */
   sides: z.optional(z.array(z.object({ name: text, sites: z.array(siteIdSchema), canSave: z.boolean() }))),
-  /** Cities that were crashed or frozen. */
+  /** Sites that were crashed or paused. */
   gone: z.optional(z.array(siteIdSchema)),
-  /** The clock that ran ahead, and a saved write that lost to an older one of that city because of it. */
+  /** The site whose clock was ahead. `beat` is an acknowledged write that lost to an older one from that site. */
   fastClock: z.optional(
     z.object({
       site: siteIdSchema,
@@ -131,7 +131,7 @@ export const actResultSchema = z.object({
     }),
   ),
   concurrent: z.optional(concurrentWritesSchema),
-  /** The same votes under each rule, where the act counted votes in a cut network. */
+  /** The vote total under each merge rule, for acts that count votes during a partition. */
   merges: z.nullable(
     z.object({
       cast: count,
@@ -142,8 +142,8 @@ export const actResultSchema = z.object({
     }),
   ),
   /**
-   * Where a function of the class has merged: what the task's key shows under it, what two other rules make of it, and
-   * what of all that one half had taken out.
+   * The key's final value under the class's merge function (`own`), LWW and CRDT. `takenOut` lists the items that one
+   * side removed.
    */
   merged: z.optional(
     z.object({
@@ -151,14 +151,14 @@ export const actResultSchema = z.object({
       takenOut: z.optional(z.array(z.string())),
     }),
   ),
-  /** Which answer was true; null until it is known. */
+  /** Index of the correct answer, or null until it is known. */
   truth: z.nullable(count),
-  /** No answer is called true, because the teacher went on before the act had shown one. */
+  /** The act was cut short, so no answer is marked correct. */
   isTooShort: z.optional(z.literal(true)),
 });
 export type ActResult = z.infer<typeof actResultSchema>;
 
-/** How long it took until somebody led again; the first saved write comes later. */
+/** Time until a new primary was chosen. The first acknowledged write comes later. */
 export function ledAfterMs({ noticedMs, decidedMs }: NonNullable<ActResult["phases"]>): number {
   return noticedMs + decidedMs;
 }
@@ -174,31 +174,31 @@ export const actPictureSchema = z.object({
   id: z.string(),
   title: text,
   minutes: z.number(),
-  /** The act's system in plain words: "PostgreSQL, copy later". */
+  /** A label such as "PostgreSQL, asynchronous". */
   system: text,
-  /** Which of the results its last step shows. */
+  /** The result view of the last step. */
   shows: z.enum(["failover", "merge", "systems"]),
   /** What the students were asked to do. */
   does: z.optional(actTaskSchema.shape.do),
   /** The earlier act whose failover time is shown beside this one's. */
   compareWith: z.optional(z.string()),
-  /** What its question is about, as it is measured; null where it asks none. */
+  /** The metric that students predict, or null if there is no question. */
   asks: z.nullable(z.enum(measureNames)),
   /** Null until the act has been played. */
   result: z.nullable(actResultSchema),
-  /** How many chose each answer; told only once the act has shown what is true, and null before. */
+  /** Prediction counts per answer. Null until the correct answer is revealed. */
   expected: z.nullable(z.array(count)),
-  /** Why each answer that was not true is wrong, told with `expected`; an empty one says nothing. */
+  /** Why each wrong answer is wrong, sent with `expected`. Empty strings are skipped. */
   whyNot: z.optional(z.array(text)),
   /** Sent only once the act has reached its result, since it often gives away the answer. */
   takeaway: z.optional(takeawaySchema),
 });
 export type ActPicture = z.infer<typeof actPictureSchema>;
 
-/** A class on its way through a lesson, as every page may see it. */
+/** The lesson state that every page may see. */
 export const lessonPictureSchema = z.object({
   name: text,
-  /** The language of its words, where it is not that of the pages. */
+  /** The lesson's language, if it differs from that of the interface. */
   lang: z.optional(z.string()),
   minutes: z.number(),
   acts: z.array(actPictureSchema),
@@ -214,15 +214,15 @@ export const lessonPictureSchema = z.object({
       sinceMs: z.number(),
       task: actTaskSchema,
       question: z.nullable(questionSchema),
-      /** How many have answered the question, never what. */
+      /** The number of predictions so far. The choices stay hidden. */
       answered: count,
-      /** How many cities here have a function with which nothing goes wrong. Absent where none is to be written. */
+      /** The number of present cities whose function passes. Only in merge exercises. */
       solved: z.optional(count),
-      /** The act's cities are still getting to know each other; nothing breaks before. */
+      /** The cluster is still starting up, so faults are held back. */
       isForming: z.boolean(),
-      /** When the act goes on by itself, ms on the pod's clock; null where it waits for somebody. */
+      /** When the act advances automatically, on the pod's clock. Null if it is waiting for someone. */
       goesOnMs: z.optional(z.nullable(z.number())),
-      /** What the act waits for before it breaks or heals, in words; null when nothing. */
+      /** Describes what the next fault or repair is waiting for, if anything. */
       waitingFor: z.nullable(text),
       byHand: z.optional(handStepSchema),
       /**
@@ -238,58 +238,58 @@ export const lessonPictureSchema = z.object({
 });
 export type LessonPicture = z.infer<typeof lessonPictureSchema>;
 
-/** What only the teacher's page is told. */
+/** The lesson state that only the teacher's page receives. */
 export const teacherPictureSchema = z.object({
-  /** The line to say now. */
+  /** The current line of the teacher's script. */
   say: text,
-  /** What Next does now: "Cut off the leader". */
+  /** The label of the Next button. */
   next: text,
   /** The Next button should send `takeaway` instead of `next`. */
   isTakeawayNext: z.optional(z.literal(true)),
   /** How many chose each answer so far. */
   counts: z.array(count),
-  /** Who is here and has not yet done what the act asks, bots left out; everybody before anything is asked. */
+  /** Present students who have not yet done what the act asks. Lists them all before anything is asked. */
   quiet: z.array(siteIdSchema),
-  /** What the class has written, where the act is about that, the most common first. */
+  /** The submitted merge functions, most common first, in acts that use them. */
   functions: z.optional(z.array(classFunctionSchema)),
-  /** How many cities the act is meant for, where it has begun with fewer and nothing is broken yet. */
+  /** The intended number of cities. Set before the break step if the act started with fewer. */
   meantFor: z.optional(count),
   /** Nobody can write because these sites are unreachable; restarting without them takes `botsNeeded` more bots. */
   stalled: z.optional(z.object({ missing: z.array(siteIdSchema), botsNeeded: count })),
-  /** The lesson's clock stands still: nothing breaks or heals by itself. */
+  /** The lesson clock is paused. */
   isStopped: z.boolean(),
 });
 export type TeacherPicture = z.infer<typeof teacherPictureSchema>;
 
-/** One student's city on the class's map, whatever the cluster of the act makes of it. */
+/** A city on the class map, whether or not it holds data in this act. */
 export const cityPictureSchema = z.object({
   site: siteIdSchema,
   city: z.string(),
   lat: z.number(),
   lon: z.number(),
-  /** `site` replicates in the present pod, `customer` uses it, `waiting` is in the lobby or has left. */
+  /** `site` holds data in the current pod, `customer` is only a client, and `waiting` is in the lobby or has left. */
   part: z.enum(["site", "customer", "waiting"]),
-  /** The city that serves a customer; null for every other. */
+  /** The site that serves a client-only city, otherwise null. */
   servedBy: z.nullable(siteIdSchema),
   isHere: z.boolean(),
   isBot: z.boolean(),
-  /** When it joined, ms since the lab began: the newest is shown large. */
+  /** Join time since the lab started. The newest city is highlighted. */
   joinedMs: z.number(),
 });
 export type CityPicture = z.infer<typeof cityPictureSchema>;
 
-/** One part of a cut network. Sides are named by where they lie, and never by what they can do. */
+/** One side of a partition, named by its location rather than its state. */
 export const sidePictureSchema = z.object({
   name: z.string(),
-  /** Sites and customers on this side. */
+  /** Sites and client-only cities on this side. */
   cities: z.array(siteIdSchema),
-  /** Who leads here; several where everybody may write. */
+  /** The primaries on this side. There can be several if every site accepts writes. */
   leaders: z.array(siteIdSchema),
-  /** Whether the people here can save a write: in one of their cities, or as customers of a leader across the cut. */
+  /** Whether clients here can write, either on this side or through a primary on another. */
   canWrite: z.boolean(),
-  /** Why none of its cities can save a write, as a number where it is one: "2 of the 5 that decide". */
+  /** Why no site on this side can acknowledge a write, with counts where they apply. */
   why: z.nullable(text),
-  /** Writes saved on this side since the cut. */
+  /** Writes acknowledged on this side since the partition. */
   saved: count,
 });
 export type SidePicture = z.infer<typeof sidePictureSchema>;

@@ -1,24 +1,23 @@
 /**
- * What an act can be asked for as one number, so that a prediction has a truth. Shares
- * run from 0 to 1. A measure is null where the act has not seen what it is about.
+ * The metrics that can decide a prediction. Shares range from 0 to 1. A metric is null if the act has no data for it.
  */
 export const measureNames = [
-  /** Saved writes that are gone, of all that were saved. */
+  /** The share of acknowledged writes that were lost. */
   "lostShare",
-  /** Whose saved writes a cut cost: 0 nobody's, 1 the smaller side's, 2 those of the side whose last write was the older one. */
+  /** Who lost writes in a partition: 0 nobody, 1 the smaller side, 2 the side whose last write was older. */
   "lostBySide",
-  /** The longest time for which no write was saved anywhere while somebody waited for one. */
+  /** The longest time with no acknowledged write anywhere while a client was waiting. */
   "downMs",
-  /** From the last break until a customer's next write was saved; the median of all customers. */
+  /** Median time from the last fault to a client's next acknowledged write. */
   "customersWaitMs",
-  /** Sides that still saved writes in the last 5 s before the repair; an uncut network is one side. */
+  /** Sides that acknowledged writes in the 5 s before the repair. A connected network counts as one side. */
   "sidesThatSaved",
-  /** Reads that lacked a write which had been saved before they were asked, of all reads. */
+  /** The share of reads that missed a write acknowledged before they started. */
   "staleShare",
-  /** Writes that ended without being saved, of all that ended. */
+  /** The share of completed writes that were not acknowledged. */
   "refusedShare",
   "failovers",
-  /** Writes saved within a second, of those asked between the first break and what the act did next. */
+  /** Of the writes issued between the first fault and the next step, the share acknowledged within a second. */
   "answeredWithin1sShare",
   /** From the crash or isolation of the primary until a replica had been promoted. */
   "failoverMs",

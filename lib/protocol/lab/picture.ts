@@ -5,7 +5,7 @@ import { positionSchema } from "../position";
 import { roleSchema, statusSchema, viewSchema } from "../view";
 import { cityPictureSchema, lessonPictureSchema, sidePictureSchema, teacherPictureSchema } from "./lesson";
 
-/** One directed half of a link as its sender reports it, with what it sent in the last second. */
+/** One direction of a link, as reported by its sender. */
 export const linkPictureSchema = z.object({
   from: siteIdSchema,
   to: siteIdSchema,
@@ -20,7 +20,7 @@ export const linkPictureSchema = z.object({
 });
 export type LinkPicture = z.infer<typeof linkPictureSchema>;
 
-/** One site as console and screen draw it. `status: "empty"` is a city nobody holds yet. */
+/** A site as shown on the console and projector. Status `empty` means that no seat has claimed it. */
 export const sitePictureSchema = z.object({
   id: siteIdSchema,
   city: z.string(),
@@ -30,7 +30,7 @@ export const sitePictureSchema = z.object({
   status: statusSchema,
   epoch: z.int(),
   position: positionSchema,
-  /** Paths in use, worst first in words: "relay" as soon as one link is relayed. */
+  /** The worst path in use: `relay` if any link is relayed. */
   via: z.nullable(z.enum(["direct", "turn", "relay", "memory"])),
   incarnation: z.int(),
   hidden: z.boolean(),
@@ -42,17 +42,17 @@ export const sitePictureSchema = z.object({
 });
 export type SitePicture = z.infer<typeof sitePictureSchema>;
 
-/** A time in which no site could save a write, from the last one saved; on the server's clock (ms since the pod began). */
+/** A period with no writable site, starting at the last acknowledged write. Times are ms since the pod started. */
 export const outageSchema = z.object({
   lastOkMs: z.number(),
-  /** Null while the outage goes on. */
+  /** Null while the outage lasts. */
   firstOkMs: z.nullable(z.number()),
-  /** Writes refused in it, students' and customers'; 0 where nobody was refused and the sites themselves say so. */
+  /** Writes rejected during the outage. 0 if it is known only from the sites' own reports. */
   failed: z.int().check(z.gte(0)),
 });
 export type Outage = z.infer<typeof outageSchema>;
 
-/** A live count of what the trace proves so far. */
+/** Live counters derived from the trace. */
 export const podFiguresSchema = z.object({
   writesOk: z.int(),
   writesFailed: z.int(),
@@ -66,13 +66,13 @@ export const podFiguresSchema = z.object({
 });
 export type PodFigures = z.infer<typeof podFiguresSchema>;
 
-/** Writes to one key that had not seen each other, and what became of them, in one sentence. */
+/** A one-sentence description of concurrent writes to a key and their outcome. */
 const conflictPictureSchema = z.object({
   atMs: z.number(),
   text: z.string(),
-  /** The same for whoever knows of no keys and operations. */
+  /** The same without technical terms. */
   plain: z.string(),
-  /** True where one of them is gone without anybody having decided it. */
+  /** True if one of the writes was silently lost. */
   lost: z.boolean(),
 });
 export type ConflictPicture = z.infer<typeof conflictPictureSchema>;
@@ -88,22 +88,22 @@ export const podPictureSchema = z.object({
   waitingFor: z.nullable(z.string()),
   /** Sentences the console shows about the faults in force ("updates still travel mumbai → pune → delhi"). */
   hints: z.array(z.string()),
-  /** Rate of the world's clients; 0 is off. */
+  /** Background traffic rate. 0 is off. */
   trafficPerSec: z.number(),
   /** The outage under way or the last one; null before the first. */
   outage: z.nullable(outageSchema),
   figures: podFiguresSchema,
   /** The last conflicts between writers, newest first, at most five. */
   conflicts: z.array(conflictPictureSchema),
-  /** The parts of a cut network, and since when it is cut; empty while it is whole. */
+  /** The sides of the current partition, or empty. `cutSinceMs` is when it started. */
   sides: z.array(sidePictureSchema),
   cutSinceMs: z.nullable(z.number()),
-  /** Server time of this picture, ms since the pod began. */
+  /** Server time of this snapshot, in ms since the pod started. */
   nowMs: z.number(),
 });
 export type PodPicture = z.infer<typeof podPictureSchema>;
 
-/** What every page of a lab is drawn from. Holds nothing secret. */
+/** The state from which every lab page renders. Contains no secrets. */
 export const labPictureSchema = z.object({
   code: labCodeSchema,
   title: z.string(),
@@ -113,7 +113,7 @@ export const labPictureSchema = z.object({
   expiresAt: z.string(),
   /** The `textId` of each text that the teacher has removed; absent if there are none. */
   removedText: z.optional(z.array(z.string())),
-  /** Everybody's city; a class is one map, whatever its pods are. */
+  /** All cities of the class, across pods. */
   cities: z.array(cityPictureSchema),
   /** Null in a lab without a lesson. */
   lesson: z.nullable(lessonPictureSchema),

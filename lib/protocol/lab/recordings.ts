@@ -1,17 +1,17 @@
 import * as z from "zod/mini";
 import { podIdSchema } from "../ids";
 
-/** What was recorded of a class: one run for each act that was played, or for each pod where there is no lesson. */
+/** A lab's recordings: one run per act played, or per pod if there is no lesson. */
 export const recordingsSchema = z.object({
   title: z.string(),
-  /** In which the lesson is written, where it says so. */
+  /** The lesson's language, if declared. */
   lang: z.optional(z.string()),
   runs: z.array(
     z.object({
       pod: podIdSchema,
       name: z.string(),
       beganAt: z.string(),
-      /** It still goes on: what is read now is what there is so far. */
+      /** Still running, so the recording is incomplete. */
       isOpen: z.boolean(),
     }),
   ),

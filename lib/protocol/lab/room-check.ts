@@ -3,15 +3,15 @@ import { type Signal, signalSchema } from "./wire";
 
 /** Socket.IO namespace of the room check. It needs no authentication, so everything that it receives is validated. */
 export const roomCheckPlane = "/check";
-/** Takes the place of a lab's code: with several servers, it leads all devices that check a room to the same one. */
+/** Used in place of a lab code, so that a multi-server deployment routes all room check devices to one server. */
 export const roomCheckLab = "check";
-/** Further devices in the same room would measure the same. */
+/** More devices would add no information. */
 export const devicesMax = 8;
 
 export const deviceIdSchema = z.string().check(z.regex(/^[a-z0-9]{8}$/));
 const ms = z.number().check(z.gte(0), z.lte(600_000));
 
-/** How one device reaches another: directly or not, and how long an answer takes through the lab. */
+/** Connectivity to another device: the direct path's state, and round trips directly and through the server. */
 const pathSchema = z.object({
   to: deviceIdSchema,
   direct: z.enum(["trying", "open", "blocked"]),
@@ -20,7 +20,7 @@ const pathSchema = z.object({
 });
 export type PathFound = z.infer<typeof pathSchema>;
 
-/** What one device has found out about the room's network. */
+/** One device's measurements of the room's network. */
 export const deviceFoundSchema = z.object({
   kind: z.enum(["phone", "laptop"]),
   socket: z.enum(["websocket", "polling"]),
@@ -35,14 +35,14 @@ export const roomSchema = z.object({
   devices: z
     .array(z.object({ id: deviceIdSchema, found: z.nullable(deviceFoundSchema) }))
     .check(z.maxLength(devicesMax)),
-  /** Where another device opens this page, the likeliest first. */
+  /** Origins at which other devices can open this page, most likely first. */
   origins: z.array(z.string()),
   /** As in a seat's claim: a host of "" stands for the page's own. */
   iceServers: z.array(
     z.object({ urls: z.string(), username: z.optional(z.string()), credential: z.optional(z.string()) }),
   ),
 });
-/** Who is in the room, and what each of them found. */
+/** The devices in the room check and their measurements. */
 export type Room = z.infer<typeof roomSchema>;
 export type RoomDevice = Room["devices"][number];
 
@@ -52,13 +52,13 @@ export const roomSignalFromSchema = z.object({ from: deviceIdSchema, signal: sig
 export type RoomServerEvents = {
   room: (room: Room) => void;
   signal: (signal: { readonly from: string; readonly signal: Signal }) => void;
-  /** Another device asks through the lab whether this one is there. */
+  /** A ping from another device, relayed by the server. */
   echo: (answer: () => void) => void;
 };
 export type RoomClientEvents = {
   found: (found: DeviceFound) => void;
   signal: (signal: { readonly to: string; readonly signal: Signal }) => void;
-  /** Goes through the lab to that device and back. */
+  /** Pings another device through the server. */
   echo: (to: string, answer: () => void) => void;
   /** The server's wall clock. */
   clock: (answer: (wallMs: number) => void) => void;

@@ -36,8 +36,8 @@ const actSchema = z.pick(lessonPictureSchema.shape.act.def.innerType, {
 });
 
 /**
- * What a seat is sent of its lab's picture. Nothing in it moves with the clock or with every saved write: each change is
- * a message to every phone of the class, and each of them draws its page again.
+ * The subset of the lab snapshot that seats receive. It omits fields that change with time or on every write, since
+ * each change costs a message and a render on every phone.
  */
 export const seatPictureSchema = z.extend(z.omit(labPictureSchema, { teacher: true }), {
   lesson: z.nullable(z.extend(lessonPictureSchema, { act: z.nullable(actSchema) })),
@@ -45,7 +45,7 @@ export const seatPictureSchema = z.extend(z.omit(labPictureSchema, { teacher: tr
 });
 export type SeatPicture = z.infer<typeof seatPictureSchema>;
 
-/** What the schema makes of a whole picture, written out: the server does it twice a second for every class. */
+/** Equivalent to parsing with the schema, but faster: the server runs it twice a second for each class. */
 export function seatPictureOf({ teacher, lesson, pods, ...lab }: LabPicture): SeatPicture {
   return {
     ...lab,

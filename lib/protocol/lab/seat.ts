@@ -6,8 +6,8 @@ import { operationSchema } from "../operation";
 import { actResultSchema, actTaskSchema, triedSchema } from "./lesson";
 
 /**
- * What a seat is to do now: run its city's site of a pod, use a pod as one of its customers, or wait in
- * the lobby. `openedAtMs` is the server's wall clock when that pod began: its trace counts from there.
+ * A seat's assignment: run a site, act as a client of a pod (`customer`), or wait in the lobby. `openedAtMs` is the
+ * server's wall-clock time at which the pod started, and the origin of its trace.
  */
 export const placeSchema = z.discriminatedUnion("part", [
   z.object({
@@ -15,7 +15,7 @@ export const placeSchema = z.discriminatedUnion("part", [
     pod: podIdSchema,
     index: z.int().check(z.gte(0), z.lt(limits.sitesPerPod)),
     openedAtMs: z.number(),
-    /** Names the site's disk. A journal that the tab kept under another name is of an earlier disk, and is wiped. */
+    /** Identifies the site's disk. A stored journal with another id is obsolete and is wiped. */
     disk: z.string().check(z.maxLength(32)),
     /** The site's first incarnation in this pod: it has no earlier state to recover. */
     firstLife: z.int().check(z.gte(1)),
@@ -25,32 +25,30 @@ export const placeSchema = z.discriminatedUnion("part", [
 ]);
 export type Place = z.infer<typeof placeSchema>;
 
-/**
- * The seed of a pod's random numbers. All its sites and its recording derive the same one; the next pod has another.
- */
+/** A pod's random seed. Its sites and its recording all derive the same value. */
 export function seedOf(pod: PodId, openedAtMs: number): number {
   return hash32(pod, openedAtMs);
 }
 
-/** A seat's place, and the number under which its tab connects from now on. */
+/** A seat's new assignment, and the incarnation with which it must connect. */
 export const placedSchema = z.object({
   incarnation: z.int().check(z.gte(1)),
   place: placeSchema,
-  /** The act has just changed, and the server had this seat's whole record of the last one. */
+  /** The act has just changed, and the server already had this seat's full trace of the previous one. */
   isCaughtUp: z.optional(z.boolean()),
 });
 export type Placed = z.infer<typeof placedSchema>;
 
-/** How many other cities it had reached; absent where none. */
+/** The number of other sites that the write reached. Absent if none. */
 const copies = z.optional(z.int());
 
-/** Why a saved write is gone. `by` is the city whose write or log stands in its place. */
+/** Why an acknowledged write was lost. `by` is the site whose write or log replaced it. */
 const lossReasonSchema = z.discriminatedUnion("kind", [
-  /** The leader answered before the city had it that leads now. */
+  /** The old primary acknowledged it before the new primary had received it. */
   z.object({ kind: z.literal("not-copied"), leader: siteIdSchema, by: z.nullable(siteIdSchema), copies }),
   /**
-   * A write that had not seen this one won by its time stamp. Times are true ones; `aheadMs` is how fast
-   * the winner's clock was, so that an older write can have looked newer.
+   * A concurrent write won on its timestamp. Times are real times. `aheadMs` is the winner's clock skew, which can
+   * make an older write look newer.
    */
   z.object({
     kind: z.literal("overwritten"),
@@ -59,7 +57,7 @@ const lossReasonSchema = z.discriminatedUnion("kind", [
     theirsMs: z.number(),
     aheadMs: z.number(),
   }),
-  /** The same in a cut network: a later write of another side won. */
+  /** A later write from another side of a partition won. */
   z.object({
     kind: z.literal("other-side"),
     by: siteIdSchema,
@@ -67,43 +65,43 @@ const lossReasonSchema = z.discriminatedUnion("kind", [
     mineMs: z.number(),
     theirsMs: z.number(),
   }),
-  /** The rule kept another write without looking at any clock. */
+  /** The merge rule preferred another write, without using timestamps. */
   z.object({
     kind: z.literal("rule"),
     by: z.nullable(siteIdSchema),
     rule: z.string().check(z.maxLength(32)),
   }),
-  /** The disk of the site that saved it was lost, and no copy outlived that. */
+  /** The site that acknowledged it lost its disk, and it survived on no replica. */
   z.object({ kind: z.literal("disk-lost"), site: siteIdSchema, copies }),
-  /** The site that saved it stayed unreachable until the act had ended. */
+  /** The site that acknowledged it stayed unreachable until the act had ended. */
   z.object({ kind: z.literal("stranded") }),
 ]);
 export type LossReason = z.infer<typeof lossReasonSchema>;
 
-/** A write of this seat that was saved, and is gone. All times in ms since its pod began. */
+/** An acknowledged write of this seat that was lost. Times are ms since the pod started. */
 export const lostWriteSchema = z.object({
   op: opIdSchema,
   what: operationSchema,
   savedBy: siteIdSchema,
   savedAtMs: z.number(),
-  /** When it was certain that nobody has it any more. */
+  /** When the loss became certain. */
   lostAtMs: z.number(),
   why: lossReasonSchema,
 });
 export type LostWrite = z.infer<typeof lostWriteSchema>;
 
-/** A saved write that is gone, and the city that it was made for. */
+/** A lost write and its originating city. */
 export const cityLossSchema = z.extend(lostWriteSchema, { city: siteIdSchema });
 export type CityLoss = z.infer<typeof cityLossSchema>;
 
-/** A student is told of so many, the latest. */
+/** A student is sent only this many of their most recent lost writes. */
 export const lossesToldMost = 100;
 
-/** What the server tells one seat alone. */
+/** The state that the server sends to one seat only. */
 export const seatWordSchema = z.object({
-  /** Its answer to the question of the act under way; null before it has answered. */
+  /** The seat's prediction for the current act, or null. */
   answer: z.nullable(z.int().check(z.gte(0))),
-  /** The function that it has tried last in the act under way, where it writes one. */
+  /** The seat's latest attempt at the current merge exercise. */
   tried: z.optional(triedSchema),
   lost: z.array(lostWriteSchema).check(z.maxLength(lossesToldMost)),
   /** How many lost writes are older than those in `lost`. Absent if the list is complete. */

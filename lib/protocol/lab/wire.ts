@@ -28,7 +28,7 @@ export const planes = {
 
 const secretSchema = z.string().check(z.minLength(16), z.maxLength(128));
 
-/** Proof of who connects; travels in the CONNECT packet, never in a URL. */
+/** Socket credentials. Sent in the CONNECT packet, never in a URL. */
 export const socketAuthSchema = z.discriminatedUnion("as", [
   z.object({
     as: z.literal("seat"),
@@ -46,7 +46,7 @@ export const socketAuthSchema = z.discriminatedUnion("as", [
 ]);
 export type SocketAuth = z.infer<typeof socketAuthSchema>;
 
-/** Errors a page can meet, in the shape of the HTTP API: `{error: {code, message}}`. */
+/** API error codes. HTTP responses have the shape `{error: {code, message}}`. */
 export const apiErrorCodes = [
   "LAB_NOT_FOUND",
   "LAB_FULL",
@@ -65,7 +65,7 @@ export type ApiErrorCode = (typeof apiErrorCodes)[number];
 export type ApiError = {
   readonly code: ApiErrorCode;
   readonly message: string;
-  /** With `LAB_NOT_FOUND`: there was such a lab, and it is gone for good. Without it, it may only not be here. */
+  /** With `LAB_NOT_FOUND`: the lab existed and has ended. If unset, it may just be unknown to this server. */
   readonly ended?: boolean;
 };
 
@@ -85,8 +85,8 @@ export const claimRequestSchema = z.strictObject({
 export type ClaimRequest = z.infer<typeof claimRequestSchema>;
 
 /**
- * A seat, given with a new incarnation of its site. `resumed` is false where the claim asked for a
- * seat that another live tab holds, or that no longer exists: then this is a new one.
+ * A granted seat with a new incarnation of its site. If the requested seat is in use or no longer exists, this is a
+ * new seat and `resumed` is false.
  */
 export const claimReplySchema = z.object({
   seatId: seatIdSchema,
@@ -124,7 +124,7 @@ export const signalToSchema = z.object({ to: siteIdSchema, toIncarnation: z.int(
 export type SignalTo = z.infer<typeof signalToSchema>;
 export type SignalFrom = { readonly from: SiteId; readonly fromIncarnation: number; readonly signal: Signal };
 
-/** A seat's own account of itself, at most once a second, for the pictures. */
+/** A seat's status for the lab snapshot, sent at most once a second. */
 export const seatReportSchema = z.object({
   links: z.array(z.omit(linkPictureSchema, { from: true })).check(z.maxLength(limits.linksPerTab)),
   lagOps: z.nullable(z.int()),
@@ -133,9 +133,9 @@ export const seatReportSchema = z.object({
 });
 export type SeatReport = z.infer<typeof seatReportSchema>;
 
-/** What the console (or the server for it) makes a seat do. Answered when it is done. */
+/** A command from the console or server to a seat, acknowledged on completion. */
 export const operateSchema = z.discriminatedUnion("do", [
-  /** Stop like a crashed process: no farewell, links die; `disk: "lost"` wipes the journal first. */
+  /** Stops the site and drops its links, silently unless `graceful`. `disk: "lost"` also wipes the journal. */
   z.object({ do: z.literal("crash"), disk: z.enum(["kept", "lost"]), graceful: z.optional(z.boolean()) }),
   z.object({ do: z.literal("restart"), incarnation: z.int().check(z.gte(1)) }),
   z.object({
@@ -149,16 +149,16 @@ export const operateSchema = z.discriminatedUnion("do", [
 export type Operate = z.infer<typeof operateSchema>;
 
 /**
- * What a running site holds, for the report: its state, and the write behind each key. Null while
- * the site is down, and where the data does not fit one frame.
+ * A site's state and the id of the write behind each key, for the report. Null if the site is down or the data
+ * exceeds one frame.
  */
 export const siteInspectionSchema = z.nullable(
   z.object({
     state: finalStateSchema,
     versions: z.record(z.string(), z.nullable(z.string())),
-    /** All the writes behind a key that holds several values side by side. */
+    /** The write ids of each key that has siblings. */
     beside: z.optional(z.record(z.string(), z.array(z.string()))),
-    /** Of keys that the application's function merges: what other rules make of the same writes. */
+    /** For keys merged by a user function: their values under other rules. */
     under: z.optional(
       z.object({ lww: z.record(z.string(), z.json()), crdt: z.record(z.string(), z.json()) }),
     ),
@@ -166,7 +166,7 @@ export const siteInspectionSchema = z.nullable(
 );
 export type SiteInspection = z.infer<typeof siteInspectionSchema>;
 
-/** One line of the pod's story, for timelines; the full trace is fetched over HTTP. */
+/** New events for a pod's timeline. The full trace is fetched over HTTP. */
 export type TimelineUpdate = { readonly pod: PodId; readonly events: readonly TraceEvent[] };
 
 /** Server to page on the control plane. */
@@ -174,8 +174,8 @@ export type LabServerEvents = {
   /** The server's version. A page of another version may not understand the other messages. */
   version: (version: string) => void;
   /**
-   * The changes since the page's last picture, at most five times a second; a seat's is a `SeatPicture`. Pages of
-   * the first release get whole pictures.
+   * A delta from the page's last snapshot (a `SeatSnapshot` for seats), at most five times a second. Pages from the
+   * first release get full snapshots.
    */
   picture: (changes: Changes | LabPicture) => void;
   timeline: (update: TimelineUpdate) => void;
@@ -186,13 +186,13 @@ export type LabServerEvents = {
   operate: (order: Operate, done: (result: Result<Outcome | null, string>) => void) => void;
   signal: (signal: SignalFrom) => void;
   inspect: (answer: (site: SiteInspection) => void) => void;
-  /** The seat goes somewhere else, or is told once more where it is. */
+  /** The seat's assignment, whether new or repeated. */
   placed: (placed: Placed) => void;
-  /** What concerns this seat alone, whenever it changes. */
+  /** The seat's private state, sent on every change. */
   word: (word: SeatWord) => void;
   /** "Is this tab still running the seat?", asked when another tab claims it. */
   probe: (alive: () => void) => void;
-  /** The seat is over: kicked, taken by another tab, or the lab has ended. */
+  /** The seat has been revoked. */
   over: (why: "kicked" | "superseded" | "lab-ended") => void;
 };
 
@@ -202,7 +202,7 @@ export type LabClientEvents = {
   clock: (answer: (wallMs: number) => void) => void;
   signal: (signal: SignalTo) => void;
   report: (report: SeatReport) => void;
-  /** Events of this site in that pod, and the vector clock of each as a row; a pod that is over takes none. */
+  /** Uploads this site's trace events, each with its vector clock row. A closed pod accepts none. */
   trace: (
     pod: PodId,
     events: readonly TraceEvent[],
@@ -217,18 +217,18 @@ export type LabClientEvents = {
   assist: (verb: HandStep["do"]) => void;
   /** A fresh incarnation for a restart of the site in the same tab. */
   incarnate: (answer: (incarnation: number) => void) => void;
-  /** The seat lets its own site back in, which gives up the writes it holds alone; `refused` says why it may not. */
+  /** Requests that this site rejoin and discard its divergent writes. `refused` gives the reason for a denial. */
   rejoin: (answer: (decided: { readonly refused: string | null }) => void) => void;
-  /** This site's disk is lost, by its student's choice or by damage: nothing it held counts any more. */
+  /** Reports that this site's disk was wiped or corrupted, so its data no longer counts as stored. */
   "disk-lost": (heard: () => void) => void;
-  /** Operation of this seat as a customer of its pod; it goes the way that the act's task says. */
+  /** Runs a client operation, routed as the act's task specifies. */
   run: (request: CustomerRequest, answer: (outcome: Outcome) => void) => void;
-  /** Answers the question of that act; false where it is not the one that is asked now. */
+  /** Submits a prediction. The reply is false if that act's question is not open. */
   answer: (
     choice: { readonly act: string; readonly index: number },
     heard: (isTaken: boolean) => void,
   ) => void;
-  /** Tells of a function that this city has tried in that act; false where it is not to write one now. */
+  /** Submits a merge function. The reply is false if that act is not the current merge exercise. */
   tried: (
     message: { readonly act: string; readonly tried: Tried },
     heard: (isTaken: boolean) => void,
@@ -239,9 +239,9 @@ export type LabClientEvents = {
 export type CommandDone = {
   readonly tookMs: number;
   readonly unreached: readonly SiteId[];
-  /** One sentence: what follows from it, or why nothing does; null where there is nothing to say. */
+  /** A sentence about the command's effect, or why it had none. Null if there is nothing to add. */
   readonly follows: string | null;
-  /** For `op`: what it came to. */
+  /** Only for `op`. */
   readonly outcome?: Outcome;
 };
 
@@ -249,20 +249,20 @@ export type CommandDone = {
 export type CoordinationServerEvents = { message: (message: CoordinatorToSite) => void };
 export type CoordinationClientEvents = { message: (message: SiteToCoordinator) => void };
 
-/** Client plane: an operation of the world's clients entering at this site. */
+/** Client plane: an external client's operation, delivered to this site. */
 export type EdgeRequest = {
   readonly opId: string;
   readonly session: string;
   readonly op: Operation;
   readonly token: SessionToken;
 };
-/** What a customer asks; what its session has seen the edge remembers. */
+/** A seat's request as a client. The edge holds its session token. */
 export type CustomerRequest = Omit<EdgeRequest, "token">;
 export type EdgeServerEvents = {
   request: (request: EdgeRequest, answer: (outcome: Outcome) => void) => void;
 };
 
-/** An opaque link frame and the seat at its other end: to the server whom it is for, from the server who sent it. */
+/** An opaque link frame. `site` is the recipient on the way to the server, and the sender on the way back. */
 export type RelayedFrame = {
   readonly site: SiteId;
   readonly incarnation: number;

@@ -5,8 +5,8 @@ import { vectorSchema } from "../vector";
 import { loggedWriteSchema, storedKeySchema } from "./log-entry";
 
 /**
- * One place in the log of a consensus cluster: two logs that agree on `(epoch, lsn)` agree on everything
- * before it. A reign begins with an empty entry (`write` null), under which older entries are committed.
+ * A Raft log entry, with `epoch` as the term. Logs that agree on `(epoch, lsn)` agree on all earlier entries. A new
+ * leader appends a no-op (`write` is null) to commit the entries of earlier terms.
  */
 export const consensusEntrySchema = z.object({
   epoch: z.int().check(z.gte(0)),
@@ -15,7 +15,7 @@ export const consensusEntrySchema = z.object({
 });
 export type ConsensusEntry = z.infer<typeof consensusEntrySchema>;
 
-/** All that is committed up to `position`. */
+/** A snapshot of the committed state up to `position`. */
 export const consensusCopySchema = z.object({
   kind: z.literal("consensus"),
   position: positionSchema,
@@ -26,10 +26,7 @@ export type ConsensusCopy = z.infer<typeof consensusCopySchema>;
 
 const stamp = { epoch: z.int().check(z.gte(0)), generation: z.int().check(z.gte(0)) };
 
-/**
- * Candidate to all: "vote for me in `epoch`; my log ends at `end`". A `trial` only asks who would (Raft's
- * PreVote): neither side raises its epoch for it.
- */
+/** Raft's RequestVote. `end` is the candidate's last log position. `trial` marks a PreVote, which raises no epoch. */
 const voteRequest = z.object({
   type: z.literal("vote-request"),
   ...stamp,
@@ -37,12 +34,12 @@ const voteRequest = z.object({
   end: positionSchema,
 });
 
-/** The answer. A refusal carries the voter's own epoch, so that a candidate of an older one hears of it. */
+/** A rejection carries the voter's epoch, so that a stale candidate learns of it. */
 const vote = z.object({ type: z.literal("vote"), ...stamp, trial: z.boolean(), granted: z.boolean() });
 
 /**
- * Primary to replica (Raft's AppendEntries): entries that come right after `prev`, none as a heartbeat;
- * everything up to `committed` is on a majority of disks. `round` numbers the primary's heartbeats.
+ * Raft's AppendEntries: the entries after `prev`, or none as a heartbeat. `committed` is the commit index, and
+ * `round` numbers the leader's heartbeats.
  */
 const entries = z.object({
   type: z.literal("entries"),
@@ -54,8 +51,8 @@ const entries = z.object({
 });
 
 /**
- * The answer to round `round`. `agrees`: the two logs are equal up to `position`, and that is on this disk.
- * Else `position` is the latest place at which they may still be equal.
+ * If `agrees`, the follower's log matches and is durable up to `position`. Otherwise, `position` is the last point at
+ * which the logs may still match.
  */
 const entriesReply = z.object({
   type: z.literal("entries-reply"),
@@ -65,5 +62,5 @@ const entriesReply = z.object({
   position: positionSchema,
 });
 
-/** What the sites of a consensus cluster say to each other, besides forwarded operations and copies. */
+/** The Raft messages. Forwarding and full sync use the common site messages. */
 export const consensusMessages = [voteRequest, vote, entries, entriesReply] as const;

@@ -3,26 +3,26 @@ import { siteIdSchema } from "../ids";
 import { limits } from "../limits";
 import { positionSchema } from "../position";
 
-/** What sites say to one another where they decide, or detect, without the coordinator. */
+/** Messages for failure detection and failover without the coordinator: Sentinel, VRRP and SWIM. */
 
 const epoch = z.int().check(z.gte(0));
 const sentence = z.string().check(z.maxLength(300));
 
-/** Monitor to site: are you there? (Redis Sentinel: PING and INFO in one.) */
+/** Monitor to site. Combines Redis Sentinel's PING and INFO. */
 const ping = z.object({ type: z.literal("ping") });
 
-/** What a site says of itself: whom it believes, whether it leads, and how far its disk reaches. */
+/** The site's known primary, whether it is primary itself, and its durable log position. */
 const pong = z.object({
   type: z.literal("pong"),
   epoch,
   primary: z.nullable(siteIdSchema),
   leads: z.boolean(),
-  /** False while it copies its data: it could not be promoted. */
+  /** False during a full sync, when it cannot be promoted. */
   ready: z.boolean(),
   position: positionSchema,
 });
 
-/** Monitor to monitor: do you reach this primary? A candidate also asks for the vote of `epoch`. */
+/** Asks another monitor whether the primary is down. A candidate also requests its vote for `epoch`. */
 const downQuery = z.object({
   type: z.literal("down-query"),
   about: siteIdSchema,
@@ -30,7 +30,7 @@ const downQuery = z.object({
   candidate: z.boolean(),
 });
 
-/** `down` is null while the monitor distrusts itself. `vote` is the last it gave, durable before it is told. */
+/** `down` is null while the monitor distrusts its own detector. `vote` is its latest, persisted before sending. */
 const downAnswer = z.object({
   type: z.literal("down-answer"),
   about: siteIdSchema,
@@ -41,7 +41,9 @@ const downAnswer = z.object({
 /** The elected monitor to the replica it has chosen. */
 const promote = z.object({ type: z.literal("promote"), epoch, reason: sentence });
 
-/** Monitor to everybody, every heartbeat: who is primary since which epoch. `converts` also demotes a primary. */
+/**
+ * Broadcast by a monitor on every heartbeat: the current primary and epoch. `converts` also demotes an old primary.
+ */
 const configuration = z.object({
   type: z.literal("configuration"),
   epoch,
@@ -50,10 +52,10 @@ const configuration = z.object({
   converts: z.boolean(),
 });
 
-/** VRRP: the primary of `epoch` is here. Priority 0 is not a primary's: it tells a newer epoch than yours. */
+/** A VRRP advertisement from the primary of `epoch`. With priority 0, it only reports that a newer epoch exists. */
 const advert = z.object({ type: z.literal("advert"), epoch, priority: z.int().check(z.gte(0), z.lte(255)) });
 
-/** One row of a member table: the highest incarnation wins, in it the worse news; `by` lists who suspects. */
+/** A SWIM membership entry. The higher incarnation wins, then the worse state. `by` lists the suspecting sites. */
 const memberRowSchema = z.object({
   site: siteIdSchema,
   incarnation: z.int().check(z.gte(0)),
@@ -63,7 +65,7 @@ const memberRowSchema = z.object({
 export type MemberRow = z.infer<typeof memberRowSchema>;
 const table = z.array(memberRowSchema).check(z.maxLength(limits.sitesPerPod));
 
-/** SWIM: are you there? With a `target` other than the receiver: please ask it for me. */
+/** A SWIM ping, or an indirect ping request if `target` is not the receiver. */
 const probe = z.object({
   type: z.literal("probe"),
   probe: z.int().check(z.gte(1)),
@@ -71,7 +73,7 @@ const probe = z.object({
   table,
 });
 
-/** SWIM: `target` answered; or (`reached` false) the helper has not heard from it, but is well itself. */
+/** A SWIM ack, or a nack (`reached` is false) from an intermediary that got no reply from `target`. */
 const probeAnswer = z.object({
   type: z.literal("probe-answer"),
   probe: z.int().check(z.gte(1)),

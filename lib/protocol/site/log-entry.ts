@@ -5,7 +5,7 @@ import { operationSchema, type WriteOperation } from "../operation";
 import { vectorSchema } from "../vector";
 import { dataTypeSchema } from "./replicated-op";
 
-/** One key of a full copy of a log's data; a null type is a deleted key, kept for its version. */
+/** One key in a full sync. A null type marks a tombstone, retained for its version. */
 export const storedKeySchema = z.object({
   key: z.string().check(z.maxLength(limits.keyChars)),
   type: z.nullable(dataTypeSchema),
@@ -14,7 +14,7 @@ export const storedKeySchema = z.object({
 });
 export type StoredKey = z.infer<typeof storedKeySchema>;
 
-/** What a log keeps of a write, whoever decided its place. */
+/** The write payload shared by primary-replica and consensus logs. */
 export const loggedWriteSchema = z.object({
   opId: opIdSchema,
   session: sessionIdSchema,
@@ -22,11 +22,11 @@ export const loggedWriteSchema = z.object({
     operationSchema.check(z.refine((op) => op.f !== "get", "a log holds writes only")),
     z.transform((op) => op as WriteOperation),
   ),
-  /** The primary's wall clock, shown to people and never used to order anything. */
+  /** The primary's wall clock. For display only, never for ordering. */
   wallMs: z.number(),
   /**
-   * The write's causal context, itself included: a version vector that orders events for people, and that no engine
-   * decides by. Its name `shadow` is on the wire and on disks.
+   * Observer-only version vector of the write's causal history, including itself. It affects no engine decision. The
+   * name is part of the wire and disk formats.
    */
   shadow: vectorSchema,
 });

@@ -5,8 +5,8 @@ import { hlcSchema, vectorSchema } from "../vector";
 import { placeSchema, revisionSchema, typedValueSchema } from "./replicated-op";
 
 /**
- * Where a write stands in time: its id, the place it has in its actor's stream, its clocks and its past.
- * `seq` 0 is a write from before the cluster had many writers: everybody has seen it.
+ * A write's metadata: id, stream position, clocks and causal history. `seq` 0 marks a write from before the switch to
+ * active-active, which every site has seen.
  */
 const writeSchema = z.object({
   opId: opIdSchema,
@@ -16,25 +16,25 @@ const writeSchema = z.object({
   wallMs: hlcSchema.shape.l,
   hlc: hlcSchema,
   shadow: vectorSchema,
-  /** `lww` by the number of updates: how many are behind this one, itself included. */
+  /** For LWW by update count: the number of updates up to and including this one. */
   edits: z.optional(z.int().check(z.gte(0))),
 });
 export type Write = z.infer<typeof writeSchema>;
 
-/** A key on which all rules agree; see `lib/merge/agreed.ts`. */
+/** A key that has the same value under every merge rule. */
 const agreedKeySchema = z.object({
   key: z.string().check(z.maxLength(limits.keyChars)),
   value: z.nullable(typedValueSchema),
   write: writeSchema,
-  /** How far each stream's writes of the key have come. */
+  /** Version vector of the writes to this key. */
   covered: vectorSchema,
-  /** Its place in the key's tree of edits. */
+  /** Depth in the key's revision tree. */
   edits: revisionSchema.shape.edits,
   hash: revisionSchema.shape.hash,
 });
 export type AgreedKey = z.infer<typeof agreedKeySchema>;
 
-/** One key, or one field of it, under a last-write-wins rule and the write it comes from; null is a tombstone. */
+/** A last-write-wins key or field and its winning write. A null value is a tombstone. */
 const stampedKeySchema = z.object({
   key: z.string().check(z.maxLength(limits.keyChars)),
   field: z.optional(z.string().check(z.maxLength(limits.keyChars))),
@@ -43,7 +43,7 @@ const stampedKeySchema = z.object({
 });
 export type StampedKey = z.infer<typeof stampedKeySchema>;
 
-/** One key under a rule that keeps siblings: its values, and how far every writer has been read or replaced. */
+/** A key's siblings, and the version vector of the writes that have been read or superseded. */
 const dottedKeySchema = z.object({
   key: z.string().check(z.maxLength(limits.keyChars)),
   covered: vectorSchema,
@@ -54,8 +54,8 @@ const dottedKeySchema = z.object({
 export type DottedKey = z.infer<typeof dottedKeySchema>;
 
 /**
- * One key's tree of edits: the ends of its branches, how far every stream has come, and the parents of
- * revisions here that are still under way themselves.
+ * A key's revision tree. `come` is the version vector of received writes, and `awaited` lists parent revisions that
+ * have not arrived.
  */
 const treeKeySchema = z.object({
   key: z.string().check(z.maxLength(limits.keyChars)),
@@ -74,7 +74,7 @@ const treeKeySchema = z.object({
 });
 export type TreeKey = z.infer<typeof treeKeySchema>;
 
-/** A write of a key that a function merges; `context` is what its writer had read of the key, not the write itself. */
+/** A version of a key merged by a user function. `context` is what the writer had read, excluding this write. */
 const versionSchema = z.object({
   value: z.nullable(typedValueSchema),
   write: writeSchema,
@@ -88,7 +88,7 @@ const versionedKeySchema = z.object({
 export type VersionedKey = z.infer<typeof versionedKeySchema>;
 
 const gridSchema = z.record(z.string().check(z.maxLength(48)), vectorSchema);
-/** One bounded counter: the rights each stream made and moved, to whom, and what each has used up. */
+/** A bounded counter: the rights that each stream has created, transferred (by recipient) and consumed. */
 const accountKeySchema = z.object({
   key: z.string().check(z.maxLength(limits.keyChars)),
   made: gridSchema,
@@ -98,7 +98,7 @@ const accountKeySchema = z.object({
 });
 export type AccountKey = z.infer<typeof accountKeySchema>;
 
-/** The changes of one key's numbers that each stream made, added up to its `upTo`th write, by field. */
+/** Each stream's deltas to a key, summed per field up to sequence number `upTo`. */
 const sumKeySchema = z.object({
   key: z.string().check(z.maxLength(limits.keyChars)),
   streams: z.record(
@@ -111,25 +111,22 @@ const sumKeySchema = z.object({
 });
 export type SumKey = z.infer<typeof sumKeySchema>;
 
-/** Each site refuses its own writers more than `keysPerSite`; sites apart may each fill up with others. */
+/** `keysPerSite` limits only local writes, so partitioned sites can each fill up with different keys. */
 const keysAtMost = limits.keysPerSite * limits.sitesPerPod;
 
-/** Everything a many-writers site holds, under each merge rule. */
+/** The full state of an active-active site under every merge rule. */
 export const mergeCopySchema = z.object({
   kind: z.literal("merge"),
-  /** Writes whose effects are in this copy. */
+  /** The writes that this state includes. */
   seen: vectorSchema,
   /** `seen` and everything that happened before those writes. */
   past: vectorSchema,
   hlc: hlcSchema,
-  /**
-   * A lower bound on the stamps of all future writes of the sender. The tombstones that it has forgotten are safe to
-   * forget only because of it.
-   */
+  /** A lower bound on the sender's future timestamps. Its tombstone collection is safe only because of this bound. */
   stampsFrom: z.optional(hlcSchema.shape.l),
-  /** `lww` by the number of updates: a count above that of every deletion that has been forgotten here. */
+  /** For LWW by update count: exceeds the count of every collected tombstone. */
   editsFloor: z.optional(z.int().check(z.gte(0))),
-  /** What all rules agree on; the others hold only what they do not. */
+  /** Keys on which all rules agree. The per-rule lists hold only the other keys. */
   agreed: z.array(agreedKeySchema).check(z.maxLength(keysAtMost)),
   lww: z.array(stampedKeySchema).check(z.maxLength(keysAtMost)),
   lwwHlc: z.array(stampedKeySchema).check(z.maxLength(keysAtMost)),

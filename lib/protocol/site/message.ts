@@ -15,7 +15,7 @@ import { replicatedOpSchema } from "./replicated-op";
 const epoch = z.int().check(z.gte(0));
 const generation = z.int().check(z.gte(0));
 
-/** Replica to primary: "stream to me from here". `history` lets the primary find where the two logs part. */
+/** Replica to primary: start streaming from `position`. `history` lets the primary find where the logs diverge. */
 const follow = z.object({
   type: z.literal("follow"),
   epoch,
@@ -25,8 +25,8 @@ const follow = z.object({
 });
 
 /**
- * Upstream to replica: entries that come right after `prev`; empty as a keep-alive. `end` is the end of
- * the sender's own log, `primaryEnd` what a standby in between knows of the primary's.
+ * Upstream to replica: the entries after `prev`, or none as a keep-alive. `end` is the end of the sender's log. A
+ * cascading standby adds the primary's as `primaryEnd`.
  */
 const append = z.object({
   type: z.literal("append"),
@@ -40,10 +40,7 @@ const append = z.object({
   primaryEnd: z.optional(positionSchema),
 });
 
-/**
- * Replica to upstream: what it has received, what of it is on its disk, and the last entry its readers
- * see. Each level of the axis `ack` waits for one of the three.
- */
+/** Replica to upstream: its received, flushed and applied positions. The `ack` setting selects which to wait for. */
 const ack = z.object({
   type: z.literal("ack"),
   epoch,
@@ -55,7 +52,7 @@ const ack = z.object({
   appliedLsn: z.int().check(z.gte(0)),
 });
 
-/** Primary to replica: your log leaves mine after `fork`; rewind to it. */
+/** Primary to replica: the logs diverge after `fork`, so rewind to it. */
 const diverged = z.object({
   type: z.literal("diverged"),
   epoch,
@@ -64,13 +61,12 @@ const diverged = z.object({
   history: z.array(reignSchema).check(z.maxLength(1000)),
 });
 
-/** Any site to a sender of an older epoch: fence yourself. */
+/** Tells a sender with an older epoch to fence itself. */
 const stale = z.object({ type: z.literal("stale"), epoch });
 
 /**
- * A client's operation passed on to the primary of `epoch`; the reply comes back as `forward-reply`.
- * `request` is the forwarder's own number for it: repeats of one request are carried out once.
- * `since` is the epoch in which any primary was first asked: a later one may find it in its log.
+ * A client operation forwarded to the primary of `epoch`. Retries are deduplicated by `request`. `since` is the epoch
+ * of the first attempt, since a later primary may already have the write in its log.
  */
 const forward = z.object({
   type: z.literal("forward"),
@@ -80,7 +76,7 @@ const forward = z.object({
   opId: opIdSchema,
   session: sessionIdSchema,
   op: operationSchema,
-  /** `certify`: the version that the write was made upon; absent elsewhere. */
+  /** For `certify`: the version on which the write is based. */
   basis: z.optional(z.nullable(z.string())),
   hops: z.int().check(z.gte(1), z.lte(2)),
   /** The farthest position that the client's session has written or read. */
@@ -100,14 +96,14 @@ const ops = z.object({
   ops: z.array(replicatedOpSchema).check(z.maxLength(limits.entriesPerMessage)),
 });
 
-/** Active-active anti-entropy: "this is what I have"; the other side answers with what is missing. */
+/** Active-active anti-entropy: the sender's version vector. The receiver replies with the missing writes. */
 const digest = z.object({
   type: z.literal("digest"),
   generation,
   seen: vectorSchema,
   hlc: hlcSchema,
   stream: z.optional(z.string().check(z.maxLength(48))),
-  /** The sender's wall clock: the other side says so where that is too far ahead. */
+  /** The sender's wall clock. The receiver replies with `clock-ahead` if it is too far ahead. */
   wallMs: z.optional(hlcSchema.shape.l),
   /** A lower bound on the stamps of all future writes of the sender. */
   stampsFrom: z.optional(hlcSchema.shape.l),
@@ -115,16 +111,16 @@ const digest = z.object({
   waits: z.optional(hlcSchema.shape.l),
   /** Where tombstones expire: a digest of the sender's data under every merge rule. */
   data: z.optional(z.string().check(z.maxLength(64))),
-  /** False where the sender only tells, and wants no answer. */
+  /** False if no reply is wanted. */
   asks: z.optional(z.boolean()),
-  /** The sender has lost its disk, and does not know yet what the others have forgotten. */
+  /** The sender has lost its disk, and does not yet know which tombstones the others have collected. */
   isNew: z.optional(z.boolean()),
 });
 
-/** Active-active: "your clock is that far ahead of mine", and farther than the cluster allows. */
+/** Active-active: the receiver's clock is `byMs` ahead of the sender's, which exceeds the limit. */
 const clockAhead = z.object({ type: z.literal("clock-ahead"), generation, byMs: z.int() });
 
-/** Active-active: "pass rights to `amount` of this bounded counter on to my stream". */
+/** Active-active: requests a transfer of bounded counter rights to `stream`. */
 const rights = z.object({
   type: z.literal("rights"),
   generation,
@@ -133,10 +129,10 @@ const rights = z.object({
   stream: z.string().check(z.maxLength(48)),
 });
 
-/** Asks for a full copy: the log no longer reaches back far enough, or the generation is newer. */
+/** Requests a full sync, because the log was truncated or the generation has changed. */
 const copyRequest = z.object({ type: z.literal("copy-request"), generation });
 
-/** A full copy. Travels on the `stream` lane, fragmented. */
+/** The payload of a full sync. Sent in fragments on the `stream` lane. */
 export const copySchema = z.discriminatedUnion("kind", [
   z.object({
     kind: z.literal("log"),
@@ -152,7 +148,7 @@ export const copySchema = z.discriminatedUnion("kind", [
 export type Copy = z.infer<typeof copySchema>;
 const copy = z.object({ type: z.literal("copy"), epoch, generation, copy: copySchema });
 
-/** Everything one site's engine may say to another's. */
+/** All site-to-site engine messages. */
 export const siteMessageSchema = z.discriminatedUnion("type", [
   follow,
   append,
@@ -174,13 +170,10 @@ export const siteMessageSchema = z.discriminatedUnion("type", [
 export type SiteMessage = z.infer<typeof siteMessageSchema>;
 export type SiteMessageOf<Type extends SiteMessage["type"]> = Extract<SiteMessage, { type: Type }>;
 
-/**
- * Observer-only: what the sender's trace had seen when it sent this. It orders the two sites' events
- * for people (happened-before); no engine ever reads it.
- */
+/** The clocks of the sender's trace, which give the happened-before order of events. The engine never reads them. */
 const causalStampSchema = z.object({
   vc: vectorSchema.check(z.refine((vc) => Object.keys(vc).length <= limits.sitesPerPod, "one entry a site")),
-  /** Between tabs this stands in place of `vc`, which is empty. Those of the first version know only `vc`. */
+  /** The compact form sent between tabs, with `vc` left empty. Tabs from the first release use only `vc`. */
   row: z.optional(clockRowSchema),
   hlc: hlcSchema,
 });

@@ -7,64 +7,64 @@ import { typedValueSchema } from "./replicated-op";
 
 const key = z.string().check(z.maxLength(limits.keyChars));
 
-/** One write of a key as the sites that hold it keep it: the newest by its stamp stays, the others go. */
+/** A stored version of a key. Under last-write-wins, only the one with the highest timestamp is retained. */
 const versionSchema = z.object({
   key,
   opId: opIdSchema,
-  /** Null for a value from before the cluster was leaderless: everybody has seen it. */
+  /** Null for a value from before the switch to quorum mode, which every site has seen. */
   op: z.nullable(
     z.pipe(
       operationSchema.check(z.refine((op) => op.f !== "get", "only writes are kept")),
       z.transform((op) => op as WriteOperation),
     ),
   ),
-  /** What the coordinating site made of the value that it had read; left out where `op` says it. Null is a tombstone. */
+  /** The result of the coordinating site's read-modify-write. Omitted if `op` implies it. Null is a tombstone. */
   value: z.optional(z.nullable(typedValueSchema)),
-  /** `lww.unit: field`: the field of a record that it is about by itself; absent is the whole key. */
+  /** With `lww.unit: field`, the record field written. Absent for the whole key. */
   field: z.optional(z.string().check(z.maxLength(limits.keyChars))),
-  /** The coordinating site's wall clock in ms, finer than a ms where it wrote more than once in one. */
+  /** The coordinating site's wall clock in ms. A fraction orders writes within one millisecond. */
   stamp: z.number().check(z.gte(-(2 ** 52)), z.lte(2 ** 52)),
-  /** Who coordinated it, and the name of its stream of writes (another after a lost disk). */
+  /** The coordinating site and its write stream, which changes after a lost disk. */
   site: siteIdSchema,
   stream: z.string().check(z.maxLength(48)),
   /** Observer-only: everything its coordinator had seen, this write included. */
   shadow: vectorSchema,
-  /** `siblings`: how many writes of each stream its session had read of the key. It replaces those. */
+  /** For `siblings`: the causal context that the session had read. This write supersedes what it covers. */
   context: z.optional(vectorSchema),
 });
 export type Version = z.infer<typeof versionSchema>;
 
-/** Everything one site holds. */
+/** A site's full state. */
 export const quorumCopySchema = z.object({
   kind: z.literal("quorum"),
   versions: z.array(versionSchema).check(z.maxLength(limits.keysPerSite * limits.sitesPerPod)),
   shadow: vectorSchema,
 });
 
-/** What a site's journal keeps in this mode. */
+/** The journal records of quorum mode. */
 export const quorumJournalSchema = z.discriminatedUnion("kind", [
-  /** The incarnation in which this disk was new: it names the site's stream of writes. */
+  /** The incarnation in which this disk was created, which identifies the site's write stream. */
   z.object({ kind: z.literal("life"), incarnation: z.int().check(z.gte(1)) }),
-  /** A version of a key of this site, or (`guest`) one that is only kept for the sites in `owed`. */
+  /** A version of a key that this site owns, or (`guest`) one held only as a hint for the sites in `owed`. */
   z.object({
     kind: z.literal("version"),
     version: versionSchema,
     guest: z.boolean(),
     owed: z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod)),
   }),
-  /** A key that is held for others no longer, or a tombstone that everybody may forget. */
+  /** Drops a hinted key or a collectable tombstone. */
   z.object({ kind: z.literal("forget"), key, opId: opIdSchema }),
 ]);
 export type QuorumJournal = z.infer<typeof quorumJournalSchema>;
 
-/** Every coordinator may leave its share of values that nobody has read; a message of many keys has fewer. */
+/** Each coordinating site can add its own quota of siblings. Multi-key messages stay below this. */
 const siblingsAtMost = limits.siblingsMost * limits.sitesPerPod;
 const generation = z.int().check(z.gte(0));
 const request = z.int().check(z.gte(0));
 
 /**
- * "Keep these." With a `request` the receiver answers once they are on its disk; `owed` names the site
- * that a stand-in keeps them for. Coordinators, hints, read repair and anti-entropy all say this.
+ * Stores versions, for client writes, hinted handoff, read repair and anti-entropy. If `request` is set, the receiver
+ * replies once they are durable. `owed` is the intended replica when the receiver is a fallback.
  */
 const quorumWrite = z.object({
   type: z.literal("quorum-write"),
@@ -75,7 +75,7 @@ const quorumWrite = z.object({
 });
 const quorumWritten = z.object({ type: z.literal("quorum-written"), generation, request });
 
-/** "What do you hold of this key?" No version: nothing, not even a tombstone. */
+/** Reads a key. A reply with no versions means that there is not even a tombstone. */
 const quorumRead = z.object({ type: z.literal("quorum-read"), generation, request, key });
 const quorumValue = z.object({
   type: z.literal("quorum-value"),
@@ -84,7 +84,7 @@ const quorumValue = z.object({
   versions: z.array(versionSchema).check(z.maxLength(siblingsAtMost)),
 });
 
-/** "I am here." Where nothing else is said between two sites. */
+/** A keep-alive for an idle link. */
 const quorumPing = z.object({ type: z.literal("quorum-ping"), generation });
 
 /** Digests of parts of the Merkle tree over what both sides hold; a path is at most two hex digits. */
@@ -109,17 +109,17 @@ const quorumWant = z.object({
   keys: z.array(key).check(z.maxLength(limits.keysPerSite)),
 });
 
-/** The first step of forgetting a tombstone: the receiver drops every older version of the key, and confirms. */
+/** Tombstone collection, phase 1: the receiver drops all older versions of the key and confirms. */
 const quorumBury = z.object({
   type: z.literal("quorum-bury"),
   generation,
   request,
   version: versionSchema,
 });
-/** Every member has it: it may be forgotten. */
+/** Phase 2: every member has the tombstone, so it can be dropped. */
 const quorumForget = z.object({ type: z.literal("quorum-forget"), generation, key, opId: opIdSchema });
 
-/** What the sites of a leaderless cluster say to each other, besides copies. */
+/** The messages of a leaderless cluster, apart from full sync. */
 export const quorumMessages = [
   quorumWrite,
   quorumWritten,

@@ -37,15 +37,14 @@ type Fields = { readonly [field: string]: Json };
 export const incarnationsPerSite = 2 ** 24;
 
 /**
- * Who writes: a site's place in its pod (plus one) and the incarnation in which its disk was new,
- * packed. It is the site's Yjs client id and names its stream of writes: a site that lost its disk has
- * forgotten how far it had counted, so it must not go on under the old name.
+ * A writer id that packs the site's index plus one with the incarnation in which its disk was created. It is the Yjs
+ * client id and identifies the write stream. Losing a disk loses the sequence counter, so the id must change.
  */
 export const actorSchema = z
   .int()
   .check(z.gte(incarnationsPerSite + 1), z.lte((limits.sitesPerPod + 1) * incarnationsPerSite - 1));
 
-/** The rules beside `lww` and `lww-hlc` under which a key holds whole values. */
+/** The rules, other than `lww` and `lww-hlc`, that store whole values. */
 export const wholeRules = [
   "siblings",
   "siblings-vv",
@@ -53,14 +52,14 @@ export const wholeRules = [
   "revision-tree",
 ] as const satisfies readonly MergeRule[];
 
-/** One write by its place in its stream; 0 is a write from before there were streams. */
+/** A write's position in its stream. `seq` 0 predates the switch to active-active. */
 export const placeSchema = z.object({
   stream: z.string().check(z.maxLength(48)),
   seq: z.int().check(z.gte(0)),
 });
 export type StreamPlace = z.infer<typeof placeSchema>;
 
-/** A write's place in its key's tree of edits: the leaves that it was made upon, and the name it has there. */
+/** A node in a key's revision tree: its depth (`edits`), hash and parents (`upon`). */
 export const revisionSchema = z.object({
   edits: z.int().check(z.gte(1)),
   hash: z.string().check(z.maxLength(32)),
@@ -69,13 +68,13 @@ export const revisionSchema = z.object({
 export type Revision = z.infer<typeof revisionSchema>;
 
 /**
- * One write of an active-active site, with what every merge rule needs to apply it: so the same
- * history of operations can be merged by all rules side by side, at every site.
+ * An active-active write. It carries what every merge rule needs, so that each site can apply the same history under
+ * all rules in parallel.
  */
 export const replicatedOpSchema = z.object({
   origin: siteIdSchema,
   actor: actorSchema,
-  /** The actor's own count; operations of one actor are applied in this order, each once. */
+  /** Per-actor sequence number. An actor's operations are applied in order, exactly once. */
   seq: z.int().check(z.gte(1)),
   opId: opIdSchema,
   session: sessionIdSchema,
@@ -85,40 +84,38 @@ export const replicatedOpSchema = z.object({
   ),
   wallMs: hlcSchema.shape.l,
   hlc: hlcSchema,
-  /**
-   * The write's causal context as its origin knew it, itself included. Its name `shadow` is on the wire and on disks.
-   */
+  /** The write's causal history, including itself. The name is part of the wire and disk formats. */
   shadow: vectorSchema,
   /**
-   * The value the origin computed from what the `lww` rule showed it (a counter under LWW is
-   * read-modify-write); null is a deletion. Left out for put, cas and delete, which say it themselves.
+   * The value that the origin computed under `lww` by read-modify-write. Null is a deletion. Omitted for put, cas and
+   * delete, which imply it.
    */
   lww: z.optional(z.nullable(typedValueSchema)),
   /** The same under `lww-hlc`; left out where it equals `lww`. */
   lwwHlc: z.optional(z.nullable(typedValueSchema)),
   /** The same under the other rules that keep whole values; left out where it equals `lww`. */
   whole: z.optional(z.partialRecord(z.enum(wholeRules), z.nullable(typedValueSchema))),
-  /** `lww` by the number of updates: how many are behind this write, itself included. */
+  /** For LWW by update count: the number of updates up to and including this one. */
   edits: z.optional(z.int().check(z.gte(0))),
-  /** What its writer had read of the key; left out where that is nothing. It replaces that and no more. */
+  /** The causal context that the writer had read, if any. The write supersedes exactly what it covers. */
   context: z.optional(vectorSchema),
-  /** Writes that must have taken effect before this one does, at every site; left out where there are none. */
+  /** Causal dependencies, if any, which every site must apply first. */
   deps: z.optional(vectorSchema),
-  /** Values were at the origin that its writer had not read: a plain version vector then replaces none. */
+  /** The origin held values that the writer had not read, so a plain version vector supersedes none. */
   unread: z.optional(z.literal(true)),
-  /** Made where an earlier edit had not come yet: in Yjs perhaps upon another value than under the other rules. */
+  /** An earlier edit had not arrived yet, so the Yjs update may have a different base from the other rules. */
   apart: z.optional(z.literal(true)),
-  /** Its place in the tree of edits; left out where the `revision-tree` rule refused it. */
+  /** Omitted if the `revision-tree` rule rejected the write. */
   revision: z.optional(revisionSchema),
-  /** Rights to a bounded counter that it gives, by stream: new ones, or with an increment by 0 its own. */
+  /** Bounded counter rights granted, by stream. They are new, or transferred from the writer if the increment is 0. */
   rights: z.optional(vectorSchema),
-  /** It takes from a plain number that is no bounded counter: `bounded` has it as `crdt` does. */
+  /** Decrements a number that is not a bounded counter, so `bounded` behaves like `crdt`. */
   uncounted: z.optional(z.literal(true)),
-  /** By how much it changes each number that the application adds up, by field. */
+  /** The change to each field that an application rule sums. */
   deltas: z.optional(z.record(z.string().check(z.maxLength(limits.keyChars)), z.number())),
   /** Base64 of the Yjs update that the operation made at its origin; empty where it changed nothing. */
   update: z.string().check(z.maxLength(2 * limits.frameBytesMax)),
-  /** The rules that would have refused it, had the cluster been served by them: it has no effect there. */
+  /** The rules that would have rejected this write. It has no effect on their state. */
   refusedBy: z.optional(z.array(z.enum(mergeRules)).check(z.maxLength(mergeRules.length - 1))),
 });
 export type ReplicatedOp = z.infer<typeof replicatedOpSchema>;
