@@ -3,7 +3,7 @@ import type { Measures } from "../protocol/lab/measures";
 import type { Act, Prediction } from "./schema";
 import type { ActRun } from "./state";
 
-/** Which answer was true: the first whose bound the measured number keeps to. Null where nothing was measured. */
+/** Index of the correct answer: the first whose upper bound covers the measured value. Null if there is none. */
 export function truthOf({ truth }: Prediction, measures: Measures): number | null {
   const measured = measures[truth.metric];
   if (measured === null) return null;
@@ -11,7 +11,7 @@ export function truthOf({ truth }: Prediction, measures: Measures): number | nul
   return answer === -1 ? null : answer;
 }
 
-/** The answers that an act's own promises allow; all where it promises nothing about the number that it asks for. */
+/** The answers consistent with the act's `expect` bounds. All qualify if it sets none for the predicted metric. */
 export function promisedAnswers({ predict, expect }: Pick<Act, "predict" | "expect">): readonly number[] {
   if (predict === null) return [];
   const { metric, upTo } = predict.truth;
@@ -27,8 +27,8 @@ export function promisedAnswers({ predict, expect }: Pick<Act, "predict" | "expe
 }
 
 /**
- * Which answer a class is told was true. An act that teacher or students cut short cannot refute its lesson: a server that
- * was started again after two seconds does not show that "another takes over".
+ * The answer to announce as correct. If the act was cut short, an unexpected answer is withheld: restarting a server
+ * after two seconds does not show that "another server takes over".
  */
 export function verdictOf(
   act: Pick<Act, "predict" | "expect">,
@@ -41,7 +41,7 @@ export function verdictOf(
   return isEarned ? { truth } : { truth: null, isTooShort: true };
 }
 
-/** How long a year's outages may be with five nines. */
+/** The yearly downtime budget at five nines. */
 export const yearlyMs = 315_000;
 
 const aYear = ({ downMs }: ActResult) =>
@@ -51,7 +51,7 @@ const twoPrimaries = ({ sides = [], leaderChanges = 0 }: ActResult) =>
   leaderChanges > 0 && sides.filter(({ canSave }) => canSave).length > 1 ? "Two primaries at once." : null;
 const tent = ({ lostWrites }: ActResult) => (lostWrites > 0 ? "The tent is back." : "The tent stays out.");
 
-/** What acts with a question of their own came to, in the words of that question; by the act's id. */
+/** Result sentences that answer an act's specific question, by act id. */
 const answers: Readonly<Record<string, (result: ActResult) => string | null>> = {
   "somebody-comes": aYear,
   "by-itself": aYear,
@@ -62,7 +62,7 @@ const answers: Readonly<Record<string, (result: ActResult) => string | null>> = 
   "no-fencing": twoPrimaries,
 };
 
-/** Null where the common figures of a result answer what was asked. */
+/** Null if the standard result metrics already answer the act's question. */
 export function ownAnswer(act: string, result: ActResult): string | null {
   return (Object.hasOwn(answers, act) ? answers[act] : undefined)?.(result) ?? null;
 }

@@ -2,12 +2,12 @@ import { type ActPicture, type ActResult, ledAfterMs } from "../protocol/lab/les
 import { times, yearlyMs } from "./answers";
 
 /**
- * What textbooks say, the acts in which a class can measure it, and what their figures make of it. Null where the
- * figures of an act do not speak to it.
+ * A textbook claim that a class can test. `measured` comments on it given an act's result, or returns null if the
+ * result has no bearing on it.
  */
 export type Claim = {
   readonly says: string;
-  /** By id, the one that shows it best first. */
+  /** Ids of the acts that test the claim, best first. */
   readonly acts: readonly string[];
   readonly measured: (result: ActResult) => string | null;
 };
@@ -32,7 +32,7 @@ export const claims: readonly Claim[] = [
   {
     says: "Writes from a distant data centre take twice as long.",
     acts: ["leader-dies", "by-itself", "copy-first"],
-    // In one room the farthest city may well be the fastest.
+    // In a single classroom, the most distant city may well have the lowest latency.
     measured: ({ nearMs = null, farMs = null }) =>
       nearMs === null || farMs === null || farMs < 1.5 * nearMs
         ? null
@@ -182,7 +182,7 @@ export const claims: readonly Claim[] = [
   },
 ];
 
-/** What a class measured beside what textbooks say, for the acts that it has played. */
+/** Pairs each textbook claim with the class's measurement, for the acts played so far. */
 export function measuredClaims(
   acts: readonly Pick<ActPicture, "id" | "result">[],
 ): readonly { readonly says: string; readonly measured: string }[] {

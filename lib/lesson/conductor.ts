@@ -20,12 +20,12 @@ import { clusterOf, writingAct } from "./written";
 
 type Here = LessonEventOf<"next">["here"];
 
-/** A Next that is pressed this soon after an automatic step, in ms, was meant for the step before it. */
+/** Next is ignored this soon after an automatic transition, because it was meant for the previous step. */
 const tooSoonMs = 700;
 
 /**
- * Leads a class through a lesson: what an event makes of it. Pure, so that the events alone bring a
- * lesson back after a restart. An error says in words why an act cannot begin; nothing has changed then.
+ * The lesson state machine: applies an event and returns the new state and the commands to run. It is pure, so
+ * replaying the events restores a lesson after a restart. An error is a user-facing message and changes nothing.
  */
 export function conduct(lesson: Lesson, state: LessonState, event: LessonEvent): Result<LessonTurn, string> {
   switch (event.type) {
@@ -65,7 +65,7 @@ export function conduct(lesson: Lesson, state: LessonState, event: LessonEvent):
   }
 }
 
-/** Rebuilds the state from its events. Their commands were carried out when they happened, and are left out here. */
+/** Rebuilds the state from its events. Their commands have already run, and are discarded. */
 export function foldLesson(lesson: Lesson, events: readonly LessonEvent[]): LessonState {
   return events.reduce((state, event) => {
     const turn = conduct(lesson, state, event);
@@ -77,7 +77,7 @@ function quiet(state: LessonState): LessonTurn {
   return { state, commands: [] };
 }
 
-/** One step on, always: out of the lobby, through the steps of an act, into the next one. */
+/** Advances one step: out of the lobby, within an act, or into the next act. */
 function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">): Result<LessonTurn, string> {
   const { run } = state;
   if (run === null) return state.isOver ? ok(quiet(state)) : begin(lesson, state, event, 0, "predict");
@@ -88,7 +88,7 @@ function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">):
   });
   switch (run.step) {
     case "predict":
-      // An act in which everybody writes a merge function has no break: the accidents are part of the exercise.
+      // A merge exercise has no break step, because its test cases contain the faults.
       if (lesson.acts[run.index]?.task.do === "merge") return ok(quiet(to("explain")));
       return ok({ state: to("break", { lastMs: event.atMs }), commands: trafficOf(lesson, run.index) });
     case "break":
@@ -128,7 +128,7 @@ function back(lesson: Lesson, state: LessonState, event: LessonEventOf<"back">):
   return ok({ state: { ...state, run: null }, commands: [{ do: "disband" }] });
 }
 
-/** An act begins anew, at any of its steps, with whoever is there; behind the last one the lesson is over. */
+/** Starts or restarts an act at the given step with the cities present. An index past the last act ends the lesson. */
 function begin(
   lesson: Lesson,
   state: LessonState,
@@ -177,13 +177,13 @@ function begin(
   });
 }
 
-/** The world's clients start when the class does: traffic of the quiet time before would distort the act's figures. */
+/** Background traffic starts when the students do. Starting earlier would distort the act's metrics. */
 function trafficOf({ acts }: Lesson, index: number): readonly LessonCommand[] {
   const ratePerSec = acts[index]?.traffic?.ratePerSec ?? 0;
   return ratePerSec === 0 ? [] : [{ do: "traffic", ratePerSec, keys: orderKeys }];
 }
 
-/** A class does its task at all times but while it is asked a question. */
+/** Students work on the task at all times except while making a prediction. */
 export function isWorking({ predict }: Pick<Act, "predict">, step: ActStep): boolean {
   return step !== "predict" || predict === null;
 }
@@ -192,7 +192,7 @@ function counted(counts: Readonly<Record<string, number>>, sites: readonly strin
   return { ...counts, ...Object.fromEntries(sites.map((site) => [site, (counts[site] ?? 0) + 1])) };
 }
 
-/** Until the break an answer can be given and changed. */
+/** Predictions can be submitted and changed until the break step. */
 function answered(lesson: Lesson, state: LessonState, { seat, index }: LessonEventOf<"answer">): LessonState {
   const act = lesson.acts[state.run?.index ?? -1];
   if (act === undefined || state.run?.step !== "predict") return state;
@@ -212,7 +212,7 @@ function forgotten(lesson: Lesson, state: LessonState, seat: string): LessonStat
   return { ...state, answers: { ...state.answers, [act.id]: others } };
 }
 
-/** A function that solved the exercise is kept: a later one that does not solve it never replaces it. */
+/** Stores a seat's latest merge function, except that a failing one never replaces a passing one. */
 function tried(
   lesson: Lesson,
   state: LessonState,
@@ -225,7 +225,7 @@ function tried(
   return { ...state, written: { ...state.written, [act]: { ...own, [seat]: latest } } };
 }
 
-/** An act that runs a function begins anew with another one. */
+/** Selects the class's merge function. If the current act runs that function, the act restarts. */
 function choose(
   lesson: Lesson,
   state: LessonState,
@@ -239,13 +239,13 @@ function choose(
   return act === source ? ok(quiet(next)) : begin(lesson, next, event, index, "predict");
 }
 
-/** Only an act that was broken has a result, and only its last round. */
+/** Accepts a result only for the latest round in which the act's faults were injected. */
 function measured(state: LessonState, { act, round, result }: LessonEventOf<"measured">): LessonState {
   if (state.played[act] !== round) return state;
   return { ...state, results: { ...state.results, [act]: { round, result } } };
 }
 
-/** The clock goes on, as if no time had passed. */
+/** Resumes the lesson clock, shifting the act's timers by the length of the pause. */
 function going(state: LessonState, atMs: number): LessonState {
   const { run, stoppedAtMs } = state;
   if (stoppedAtMs === null) return state;

@@ -3,7 +3,7 @@ import type { SiteId } from "../protocol/ids";
 import type { ActTask } from "../protocol/lab/lesson";
 import type { Operation } from "../protocol/operation";
 
-/** One deed of the task that an act sets; it goes the way that the task says. */
+/** A student's action in an act's task. The task decides how it is routed. */
 export type TaskDeed =
   | { readonly do: "vote" }
   | { readonly do: "write"; readonly line: string }
@@ -11,22 +11,21 @@ export type TaskDeed =
   | { readonly do: "cart"; readonly add: string }
   | { readonly do: "cart"; readonly remove: string };
 
-/** The task as one city has it. */
+/** Substitutes the city for `$city` in the task's key. */
 export function taskAt(task: ActTask, city: SiteId): ActTask {
   return { ...task, key: task.key.replace("$city", city) };
 }
 
-/** The operation behind one deed of an act's task: what a class does by hand, and what its bots do. */
+/** Translates a student's or bot's action into a database operation. */
 export function operationOf(deed: TaskDeed, key: string, city: SiteId): Operation {
   switch (deed.do) {
     case "vote":
       return { f: "increment", key, by: 1 };
     case "write":
-      // Two cities may write the same words; whose line it is belongs to the page.
+      // Including the author keeps identical lines from two cities distinct.
       return { f: "add", key, value: { line: deed.line, by: city } };
     case "book":
-      // A compare-and-set from null books only a free place: so the database, and not the page,
-      // decides who was first.
+      // Compare-and-set from null books only a free seat, so the database decides who was first.
       return { f: "cas", key: `${key}-${deed.place}`, from: null, to: city };
     case "cart":
       return "add" in deed ? { f: "add", key, value: deed.add } : { f: "remove", key, value: deed.remove };
@@ -35,36 +34,33 @@ export function operationOf(deed: TaskDeed, key: string, city: SiteId): Operatio
   }
 }
 
-/** False where there is nothing to do in the data: a class watches, or writes a function. */
+/** False if the class only watches or writes a merge function. */
 export function hasDeeds(task: ActTask): task is ActTask & { readonly do: TaskDeed["do"] } {
   return task.do !== "none" && task.do !== "merge";
 }
 
-/** The last places there are; a class has more people than that. */
+/** The bookable seats: deliberately fewer than there are students. */
 export const places = ["11", "12", "13", "14", "15", "16"] as const;
 export const goods = ["Tent", "Rope", "Stove", "Torch", "Water", "Bread"] as const;
 /**
- * One for each side of a cut, which no other side can pack. A class of a dozen packs all goods on both sides, and then
- * no merge rule could lose any.
+ * Cart items that only one side of a partition can add. Without them, a dozen students would add every item on both
+ * sides, and no merge rule could lose any.
  */
 export const finds = ["Skis", "Fins", "Kite", "Drum"] as const;
 
-/** What the side of a site has found, given the sites of each side; null while the network is whole. */
+/** The exclusive item for this site's side, or null if there is no partition. */
 export function findOf(sides: readonly (readonly SiteId[])[], site: SiteId): string | null {
   if (sides.length < 2) return null;
-  // Pages and bots list the sides each in their own order.
+  // Pages and bots may list the sides in different orders.
   const firstOf = (side: readonly SiteId[]) => side.toSorted()[0] ?? "";
   const inOrder = sides.toSorted((a, b) => (firstOf(a) < firstOf(b) ? -1 : 1));
   return finds[inOrder.findIndex((side) => side.includes(site))] ?? null;
 }
 
-/**
- * One of this many operations of a bot is a read. Where places are booked only one is a write, so that students find
- * free ones for a while.
- */
+/** One in this many bot operations is a read. Booking inverts the ratio, so that free seats last for a while. */
 const lookEvery = 4;
 
-/** What a bot of `city` asks for next, in a class and in the simulator alike; null where the act asks nothing of it. */
+/** A bot's next operation, live or simulated. Null if the task has no actions. */
 export function botOperation(
   task: ActTask,
   city: SiteId,
@@ -77,7 +73,7 @@ export function botOperation(
   return looks ? { f: "get", key } : operationOf(botDeed(kind, n, draw(), find), key, city);
 }
 
-/** `draw` is a number from 0 to 1 of its own. */
+/** `draw` is a random number in [0, 1). */
 function botDeed(task: TaskDeed["do"], n: number, draw: number, find: string | null): TaskDeed {
   switch (task) {
     case "vote":
@@ -100,10 +96,10 @@ function drawn(choices: readonly [string, ...string[]], draw: number): string {
   return choices[Math.floor(draw * choices.length)] ?? choices[0];
 }
 
-/** Keys of the world's clients during an act: each writes its own, so that only what an act breaks loses any. */
+/** Each background client writes its own key, so only the act's faults can lose its writes. */
 export const orderKeys = ["order-$client"] as const;
 
-/** What one of the world's clients does next. Draws are numbers from 0 to 1. */
+/** The next operation of a background client. `draw` returns random numbers in [0, 1). */
 export function orderOf(
   {
     mix,
@@ -124,6 +120,6 @@ export function orderOf(
   const name = keys[Math.floor(draw() * keys.length)] ?? "x";
   const isPut = draw() * (mix.put + mix.get) < mix.put;
   if (isPut) return { f: "put", key: name.replace("$client", String(client)), value };
-  // Readers look at what anybody has ordered.
+  // Reads target any client's key.
   return { f: "get", key: name.replace("$client", String(1 + Math.floor(draw() * clients))) };
 }

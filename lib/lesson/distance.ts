@@ -3,15 +3,15 @@ import type { City } from "../scenario/cities";
 export type GlobePoint = Pick<City, "lat" | "lon">;
 
 /**
- * How far apart two places are: the square of the straight line through a globe of radius 1. It ranks
- * cities by distance, and is made of what every machine computes alike (no sine of its library).
+ * Squared chord length on the unit sphere, for ranking by distance. Avoids `Math.sin` and `Math.cos`, whose results
+ * can differ between JavaScript engines.
  */
 export function apart(a: GlobePoint, b: GlobePoint): number {
   const [p, q] = [onGlobe(a), onGlobe(b)];
   return (p.x - q.x) ** 2 + (p.y - q.y) ** 2 + (p.z - q.z) ** 2;
 }
 
-/** Whoever of `places` is nearest; the first of several at the same distance. */
+/** The nearest of `places`. Ties go to the first. */
 export function nearest<Place extends GlobePoint>(places: readonly Place[], to: GlobePoint): Place | null {
   return places.reduce<Place | null>(
     (best, each) => (best === null || apart(each, to) < apart(best, to) ? each : best),
@@ -24,7 +24,7 @@ function onGlobe({ lat, lon }: GlobePoint): { x: number; y: number; z: number } 
   return { x: round * cosine(lon), y: round * cosine(90 - lon), z: cosine(90 - lat) };
 }
 
-/** Bhaskara's formula, right to two thousandths. */
+/** Bhaskara's approximation, accurate to 0.002. */
 function cosine(degrees: number): number {
   const turned = Math.abs(((((degrees + 180) % 360) + 360) % 360) - 180);
   const square = turned > 90 ? (180 - turned) ** 2 : turned ** 2;
@@ -33,8 +33,8 @@ function cosine(degrees: number): number {
 }
 
 /**
- * At most `count` of `places` so that none lies close to another while it can be helped; within that
- * their order is kept. A class's map is read from the last row.
+ * Greedily picks up to `count` well-separated places, preferring earlier ones, so that the map is legible from the
+ * back of the room.
  */
 export function spreadOut<Place extends GlobePoint>(
   places: readonly Place[],

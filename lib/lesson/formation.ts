@@ -7,32 +7,31 @@ import { type GlobePoint, nearest, spreadOut } from "./distance";
 import type { Act } from "./schema";
 import { sitesAtLeast, sitesAtMost, sized } from "./sizes";
 
-/** A city of the class that is there when an act begins. */
+/** A city that is present when an act starts. */
 export type CityHere = GlobePoint & {
   readonly site: SiteId;
   readonly isBot: boolean;
-  /** In how many acts it has held data, and in how many it has led: whoever had less of it goes first. */
+  /** The number of acts in which it held data (`held`) and was primary (`led`). Lower counts are chosen first. */
   readonly held: number;
   readonly led: number;
 };
 
-/** The system that a class makes of itself for one act. */
+/** The cluster that the class forms for one act. `customers` are client-only cities. */
 export type Formation = {
   readonly cluster: Cluster;
-  /** Cities that hold data; the first one leads where somebody does. Where a majority decides, those that vote come first. */
+  /** Cities that hold data. The first is the initial primary, if there is one. Under consensus, voters come first. */
   readonly sites: readonly SiteId[];
   readonly customers: readonly { readonly site: SiteId; readonly servedBy: SiteId }[];
 };
 
-/** How many cities take part, with data or as customers. */
+/** The number of participating cities, including client-only ones. */
 export function citiesIn({ sites, customers }: Formation): number {
   return sites.length + customers.length;
 }
 
 /**
- * Who replicates and who is a customer of whom. The system limits the number: a single server is one city, a
- * pair is two; with consensus at most five vote, and the others are learners. An error says in words how
- * many cities are missing.
+ * Chooses the cities that hold data and makes each of the others a client of the nearest one. The system caps the
+ * size: one for a single server, two for a pair, five voters plus learners for consensus. Errors are user-facing.
  */
 export function formationOf(
   { cluster: patch, cities }: Pick<Act, "cluster" | "cities">,
@@ -63,12 +62,12 @@ export function formationOf(
   return ok({ cluster: cluster.value, sites, customers });
 }
 
-/** An even number of voters survives no more than one voter less, so a class has odd ones unless an act wants it. */
+/** An even number of voters adds no fault tolerance, so round down to odd unless the act sets the size. */
 function howMany({ mode }: Cluster, count: number, wanted: number | undefined): number {
   return mode === "consensus" && wanted === undefined && count % 2 === 0 ? count - 1 : count;
 }
 
-/** Who takes part, students before bots. Whoever leads comes first; the map decides the other duties. */
+/** Picks sites, preferring students to bots. The primary comes first, and geography decides the other roles. */
 function inOrder(here: readonly CityHere[], count: number, cluster: Cluster): readonly CityHere[] {
   const chosen = [...here]
     .sort((a, b) => Number(a.isBot) - Number(b.isBot) || a.held - b.held || a.led - b.led)
@@ -87,18 +86,15 @@ function whyNever(patch: Act["cluster"]): string {
   return cluster.ok ? "This configuration cannot run with any number of cities." : cluster.error.expected;
 }
 
-/**
- * Sites in the order that gives them their duties, so that these can be seen on a map. Whoever leads stays first
- * where somebody does.
- */
+/** Roles follow member order, so this orders the sites to make the roles legible on the map. A primary stays first. */
 export function byDuty<Place extends GlobePoint>(
   sites: readonly Place[],
   { mode, quorum, failover, monitors }: Cluster,
 ): readonly Place[] {
-  // The first half of the members is one data centre: on a map it must be a half, too.
+  // The first half of the members form one data centre, so they must be adjacent on the map.
   if (mode === "quorum" && quorum.scope !== "any") return [...sites].sort((a, b) => b.lat - a.lat);
   if (mode !== "active-passive" || failover !== "votes") return sites;
-  // The first ones run the monitors: far from each other, so that no line across the map cuts all of them off.
+  // The first sites run the monitors. Spread them out so that a straight partition does not cut them all off.
   const watching = spreadOut(sites, monitors.count);
   return [...watching, ...sites.filter((site) => !watching.includes(site))];
 }

@@ -5,7 +5,7 @@ import { type Problem, stepsOf } from "../scenario/problem";
 import { lessonOf } from "./read";
 import type { Act, Lesson } from "./schema";
 
-/** The act that a new lesson starts with: it can be played as it is, and shows a loss. */
+/** The default act of a new lesson. It is playable as it is and demonstrates data loss. */
 export const newAct: Act = {
   id: "new-act",
   title: "The primary crashes",
@@ -47,7 +47,7 @@ export const newAct: Act = {
   expect: [],
 };
 
-/** An id that none of these acts has: the one wished for, or that with a number. */
+/** Returns `wanted`, with a numeric suffix if an act already has that id. */
 export function freeId(wanted: string, acts: readonly { readonly id?: unknown }[]): string {
   const taken = new Set(acts.map(({ id }) => id));
   const base = wanted.replace(/-\d+$/, "").slice(0, 60);
@@ -56,12 +56,12 @@ export function freeId(wanted: string, acts: readonly { readonly id?: unknown }[
   return id;
 }
 
-/** A lesson that can be played, and every place where its file said something that cannot. */
+/** A playable lesson, and the problems that were repaired to get it. */
 export type Mended = { readonly lesson: Lesson; readonly problems: readonly Problem[] };
 
-/** A file with more mistakes than this is no lesson but another kind of file. */
+/** Repair gives up after this many problems. */
 const problemsMost = 50;
-/** The longest texts that a lesson takes, a sentence and a title, and its longest lists. */
+/** The schema's length limits for strings and lists, largest first. */
 const textChars = [300, 100];
 const listItems = [100, 30, 20, 14, 4];
 
@@ -106,14 +106,14 @@ function isLessonLike(value: unknown): boolean {
 
 type Read = ReturnType<typeof lessonOf>;
 
-/** Tries what could stand at the place of a problem, then at the place around it, until the problem is gone. */
+/** Tries replacements at the problem's path, then at each enclosing path, until the problem is gone. */
 function withoutProblem(draft: unknown, at: readonly Step[]): { draft: unknown; read: Read } | null {
   for (let steps = at; steps.length > 0; steps = steps.slice(0, -1)) {
     const replacements = insteadOf(draft, steps).map((instead) => replaced(draft, steps, instead));
     for (const next of [...withKeyRecased(draft, steps), ...replacements]) {
       const read = lessonOf(next);
       const left = read.ok ? [] : stepsOf(read.error.path);
-      // Of a list that was too long there may be a part left to mend.
+      // A deeper problem counts as progress: a truncated list may still contain an invalid item.
       const isPart = steps === at && left.length > at.length;
       if (read.ok || isPart || !isWithin(left, steps)) return { draft: next, read };
     }
@@ -136,7 +136,7 @@ function withKeyRecased(draft: unknown, steps: readonly Step[]): readonly unknow
 
 const nothing = Symbol("nothing");
 
-/** What was meant comes first: the same words, only shorter; as many bounds as there are answers. */
+/** Replacements for an invalid value, closest to the author's intent first. Removal is the last resort. */
 function insteadOf(draft: unknown, steps: readonly Step[]): readonly unknown[] {
   const given = valueAt(draft, steps);
   const last = steps.at(-1);
@@ -221,7 +221,7 @@ function listsLike(given: readonly unknown[], known: unknown): readonly (readonl
   return Array.isArray(known) ? [...shorter, [...given, ...known.slice(given.length)]] : shorter;
 }
 
-/** Rising bounds, one an answer: those that were given, as far as they rise. */
+/** One strictly increasing bound per answer, reusing the given bounds where possible. */
 export function boundsFor(answers: unknown, given: unknown): readonly number[] {
   const bounds: number[] = [];
   for (let i = 0; i < (Array.isArray(answers) ? answers.length : 0); i += 1) {
@@ -241,7 +241,7 @@ function valueAt(value: unknown, steps: readonly Step[]): unknown {
   return steps.reduce<unknown>((at, step) => (Object(at) as Record<Step, unknown>)[step], value);
 }
 
-/** A copy in which something else stands at a place, or nothing. */
+/** Returns a copy with the value at a path replaced, or deleted if the replacement is `removal`. */
 function replaced(value: unknown, [step, ...rest]: readonly Step[], instead: unknown): unknown {
   if (step === undefined) return instead;
   if (Array.isArray(value)) {

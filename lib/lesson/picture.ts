@@ -10,7 +10,7 @@ import { goesOnAt, isOutOfReach, savedSince } from "./ticking";
 import { nextWords, soonWords, untilWords } from "./words";
 import { functionsIn, taskOf, whoHasIt, writingAct } from "./written";
 
-/** Where a class is in its lesson, as every page may see it. `podBeganMs` is on the clock of the events. */
+/** The part of the lesson state that every page may see. `podBeganMs` uses the same clock as the events. */
 export function lessonPicture(
   lesson: Lesson,
   state: LessonState,
@@ -73,8 +73,8 @@ function goesOnMs(
 }
 
 /**
- * What only the teacher is told. How many chose each answer stays hidden from the class until the act has shown the
- * true one. Which students are quiet is added by the caller.
+ * The teacher-only state. It includes the prediction counts, which the class sees only after the result. The caller
+ * adds the inactive students.
  */
 export function teacherPicture(lesson: Lesson, state: LessonState): Omit<TeacherPicture, "quiet"> {
   const { run, isOver } = state;
@@ -116,8 +116,8 @@ function sayOf(act: Act, run: ActRun, { results }: LessonState): string {
 }
 
 /**
- * When the teacher goes on before every fault has happened, the words for the break still apply: those for watching
- * are true only after the last one.
+ * The step whose script applies. The `see` script assumes that every fault has been injected, so the `break` script
+ * stays until then, even if the teacher has moved on.
  */
 function toldOf({ break: lines }: Act, { step, done }: ActRun): ActRun["step"] {
   return step === "see" && done < lines.length ? "break" : step;
@@ -125,7 +125,7 @@ function toldOf({ break: lines }: Act, { step, done }: ActRun): ActRun["step"] {
 
 function actPicture(act: Act, state: LessonState, isNow: boolean): ActPicture {
   const measured = state.results[act.id];
-  // While an act is played again its last result would stand under what is happening now. Who goes back to see it sees it.
+  // Hide the previous result while the act is being replayed, but show it if the teacher goes back to review it.
   const isPlaying = isNow && (state.run?.step !== "explain" || state.played[act.id] === state.run.round);
   const isShown = measured !== undefined && (!isPlaying || measured.round === state.run?.round);
   const isTold = isShown && measured.result.truth !== null && (!isNow || state.run?.step === "explain");
@@ -145,8 +145,8 @@ function actPicture(act: Act, state: LessonState, isNow: boolean): ActPicture {
 }
 
 /**
- * Why each answer but the true one was wrong; null where nobody wrote it, or where an answer came true that its author
- * had not expected to, as when a class chooses a system of its own: the reasons would explain another run.
+ * Explanations of the wrong answers. Null if there are none, or if the author expected a different outcome (as when
+ * the class picks its own system), since they would then describe a different run.
  */
 function reasonsIn({ predict }: Act, truth: number | null): string[] | null {
   const { whyNot } = predict ?? {};
@@ -164,7 +164,7 @@ function isForming({ pod }: ActRun, progress: Progress | null): boolean {
   return pod !== "at-work" && progress?.isReady !== true;
 }
 
-/** What a break waits for, as a number that a class can work on. */
+/** Tells the class what the next fault is waiting for. */
 function waitingFor(act: Act, run: ActRun, progress: Progress | null): string | null {
   if (progress === null || run.step === "predict" || run.step === "explain") return null;
   if (isForming(run, progress)) return "The cluster is starting up.";

@@ -6,16 +6,15 @@ import type { Verb } from "../protocol/verb";
 import { apart, type GlobePoint } from "./distance";
 import { type BreakVerb, type PlacedVerb, type PlaceName, placeNames } from "./schema";
 
-/** Which cities each place stands for, from the act's first verb to its end, whoever leads by then. */
+/** The sites behind each placeholder. Fixed at the act's first verb, regardless of later failovers. */
 export type Places = Readonly<Record<PlaceName, readonly SiteId[]>>;
 
 export type PlacedSite = GlobePoint & { readonly site: SiteId; readonly isBot?: boolean };
 
 /**
- * Looks the places up over the cities that hold data. A class is split where a line could be drawn
- * across the map: `$few` is its smaller part, and of an even number just one half. Where some only learn,
- * it is those who vote that are split so, and `$random` is one of them. `chance` names the act under way,
- * so that `$random` is another copy each time and the same one in every replay.
+ * Resolves the placeholders over the sites that hold data. A line across the map splits them into `$few` (at most
+ * half) and `$many`. If there are learners, the split is counted in voters and `$random` is a voter. `chance` seeds
+ * `$random`, so that it varies between rounds but is stable on replay.
  */
 export function placesOf(
   sites: readonly PlacedSite[],
@@ -41,10 +40,10 @@ export function placesOf(
   };
 }
 
-/** The way in which a line is pushed over the map until half of the class lies behind it. */
+/** The direction in which a line sweeps the map until it has passed half of the sites. */
 type Way = readonly [north: number, east: number];
 
-/** Across a map a line runs from west to east, or from north to south. */
+/** Sweeps that give a west-to-east dividing line. */
 const level: readonly Way[] = [
   [1, 0],
   [-1, 0],
@@ -53,7 +52,7 @@ const upright: readonly Way[] = [
   [0, 1],
   [0, -1],
 ];
-/** Tilted only to run between students. A map is some three times as wide as its cities lie high. */
+/** Used only to get students on both sides. The slopes allow for the cities spanning an area of about 3:1. */
 const tilted: readonly Way[] = [3, -3, 1, -1, 9, -9].flatMap((north): Way[] => [
   [north, 1],
   [north, -1],
@@ -68,12 +67,12 @@ function smallerSide(
   const watched = monitorsOf(sites, cluster);
   const isFit = (few: readonly SiteId[]) =>
     (leaderIn === undefined || few.includes(leader) === (leaderIn === "few")) &&
-    // The side without the leader must be able to choose another.
+    // The side without the primary needs enough monitors to elect a new one.
     2 * watched.filter((site) => few.includes(site) === few.includes(leader)).length <=
       Math.max(1, watched.length);
   const endsOf = (ways: readonly Way[]) => ways.map((way) => half(inRow(sites, way), deciding)).filter(isFit);
   const ends = endsOf([...level, ...upright]);
-  // A level rift is read at a glance. Where no majority counts, it may pass a few cities to run between students.
+  // A horizontal line is easiest to read. If majorities do not matter, shift it to get students on both sides.
   const isCounted = cluster.mode === "consensus" || cluster.mode === "quorum" || isCertified(cluster);
   const shifts = Array.from({ length: isCounted ? 0 : 1 + Math.floor(sites.length / 6) }, (_, n) => n);
   const shifted = shifts.flatMap((n) => endsOf(level).map((few) => few.slice(0, few.length - n)));
@@ -92,19 +91,19 @@ function inRow(sites: readonly PlacedSite[], [north, east]: Way): readonly SiteI
   return [...sites].sort((a, b) => along(a) - along(b)).map(({ site }) => site);
 }
 
-/** A few students among bots can compare their phones only where the line runs between them. */
+/** Students can compare their phones only if there are some on each side. */
 function partsStudents(few: readonly SiteId[], sites: readonly PlacedSite[]): boolean {
   const students = sites.filter(({ isBot }) => isBot !== true);
   return new Set(students.map(({ site }) => few.includes(site))).size > 1;
 }
 
-/** Where those who decide lie so that every line leaves most of the class with the few, the last learners change sides. */
+/** Moves the last learners to the other side, for layouts in which every line leaves `$few` with most of the class. */
 function trimmed(few: readonly SiteId[], deciding: readonly SiteId[], most: number): readonly SiteId[] {
   const leaving = few.filter((site) => !deciding.includes(site)).slice(most - few.length);
   return few.filter((site) => !leaving.includes(site));
 }
 
-/** The first half of a row of cities: of those who decide exactly, and of all as nearly as that allows. */
+/** The prefix of `row` with half of the voters, rounded down, and as close as possible to half of all sites. */
 function half(row: readonly SiteId[], deciding: readonly SiteId[]): readonly SiteId[] {
   const at = row.flatMap((site, place) => (deciding.includes(site) ? [place] : []));
   const middle = at.length >> 1;
@@ -112,7 +111,7 @@ function half(row: readonly SiteId[], deciding: readonly SiteId[]): readonly Sit
   return row.slice(0, Math.min(next, Math.max(last + 1, row.length >> 1)));
 }
 
-/** Where no line leaves the leader on the side that it should be on: its neighbours, or whoever is farthest. */
+/** Orders sites by distance from the primary: the fallback if no line puts it on the required side. */
 function around(
   sites: readonly PlacedSite[],
   leader: SiteId,
@@ -127,13 +126,13 @@ function around(
   return which === "near" ? names : names.reverse();
 }
 
-/** Whoever votes on a failover: the first sites, where each runs a monitor. */
+/** The sites that run a monitor and vote on failover. */
 function monitorsOf(sites: readonly PlacedSite[], { mode, failover, monitors }: Cluster): readonly SiteId[] {
   if (mode !== "active-passive" || failover !== "votes") return [];
   return sites.slice(0, monitors.count).map(({ site }) => site);
 }
 
-/** The verbs that a line of an act comes to, one for each city that it is about. */
+/** Expands a scripted step into one verb for each site or link that it refers to. */
 export function performed(line: BreakVerb, places: Places): readonly Verb[] {
   const { afterMs: _, when: __, byHand: ___, ...verb } = line;
   return spread(verb as PlacedVerb, places) as readonly Verb[];
@@ -155,7 +154,7 @@ function spread(verb: PlacedVerb, places: Places): readonly object[] {
   }
   if (!("site" in verb)) return [verb];
   const sites = cities(verb.site);
-  // One client asks one city.
+  // A client operation goes to a single site.
   return (verb.do === "op" ? sites.slice(0, 1) : sites).map((site) => ({ ...verb, site }));
 }
 

@@ -7,16 +7,16 @@ import { jsonPath, type Problem, problemOf, withGiven } from "../scenario/proble
 import { type Act, type BreakVerb, type Lesson, type LessonInput, lessonSchema } from "./schema";
 import { sitesAtLeast, sized } from "./sizes";
 
-/** A class of common size: what an act says must make a system with it. */
+/** The class size against which an act's cluster is validated if the act sets none. */
 const usualClass = 12;
 
-/** Of the files that are written now. A file without a number is of the first version. */
+/** The current lesson file version. A file without one is version 1. */
 export const lessonVersion = 1;
 
-/** Reads a lesson from parsed JSON or YAML. An error is the first thing that is wrong with it. */
+/** Validates a lesson from parsed JSON or YAML. An error is the first problem found. */
 export function lessonOf(value: unknown): Result<Lesson, Problem> {
   const said = versioned.safeParse(value).data;
-  // Not all that a later version says could be understood, and what is left out may be what matters.
+  // Reject newer versions, since the fields we would ignore might matter.
   if (said !== undefined && said.version > lessonVersion) return err(tooNew);
   const lesson = lessonFrom(said === undefined ? value : withoutVersion(said));
   return lesson.ok ? lesson : err(withGiven(lesson.error, value));
@@ -61,7 +61,7 @@ function byHandProblem(act: Act): Problem | null {
     : { path: `$.break[${at}].disk`, expected: "expected kept with byHand: a closed tab keeps its disk" };
 }
 
-/** What a class can write a merge for, and where one can run. */
+/** Validates an act that sets a merge exercise or runs a function from one. */
 function functionProblem(acts: readonly Act[], i: number): Problem | null {
   const { task, runs, cluster } = acts[i] ?? {};
   const known = exercises.map(({ id }) => id);
@@ -96,7 +96,7 @@ function clusterProblem({ cluster, cities }: Act): Problem | null {
     : { path: "$.cities", expected: `expected at least ${atLeast}, the minimum for this system` };
 }
 
-/** Every answer has its bound, and a larger one than the answer before it, or it could never be true. */
+/** Each answer needs a bound greater than the previous one, or it could never be correct. */
 function truthProblem({ predict }: Act): Problem | null {
   if (predict === null) return null;
   const { answers, truth, whyNot = [] } = predict;
@@ -114,7 +114,7 @@ function truthProblem({ predict }: Act): Problem | null {
     : { path: `${path}[${falls}]`, expected: "expected more than the previous bound" };
 }
 
-/** What an act is where its file does not say otherwise. */
+/** Must match the schema's defaults. */
 const usual: Partial<Act> = {
   cluster: {},
   traffic: null,
@@ -128,7 +128,7 @@ const usual: Partial<Act> = {
 const usualTask: Partial<Act["task"]> = { ask: "", by: "site" };
 const usualVerb: Readonly<Record<string, unknown>> = { afterMs: 0, disk: "kept", oneWay: false };
 
-/** A lesson as a person would write it: without what goes without saying. Read again it is the same. */
+/** Omits default values, as an author would. Parsing the result gives the same lesson. */
 export function plainLesson({ acts, ...lesson }: Lesson): LessonInput {
   return { ...lesson, acts: acts.map(plainAct) };
 }
@@ -136,7 +136,7 @@ export function plainLesson({ acts, ...lesson }: Lesson): LessonInput {
 function plainAct(act: Act): LessonInput["acts"][number] {
   const plain = without(act, usual);
   const lines = plain.break?.map((line: BreakVerb) => without(line, usualVerb));
-  // Only what the schema puts back is left out.
+  // Only values that the schema restores are omitted.
   return { ...plain, task: without(act.task, usualTask), ...(lines && { break: lines }) } as ReturnType<
     typeof plainAct
   >;

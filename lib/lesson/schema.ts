@@ -7,7 +7,7 @@ import { limits } from "../protocol/limits";
 import { type Verb, verbSchema } from "../protocol/verb";
 import { expectSchema } from "../scenario/schema";
 
-/** Names for cities that nobody knows before the class is there: see `places.ts`. */
+/** Placeholders for sites that are unknown until an act runs. See `resolvePlaceholders`. */
 export const placeNames = ["$leader", "$replicas", "$random", "$few", "$many"] as const;
 const placeSchema = z.enum(placeNames);
 export type PlaceName = z.infer<typeof placeSchema>;
@@ -37,7 +37,7 @@ const actClusterSchema = z.extend(clusterPatchSchema, {
 });
 export type ActCluster = z.infer<typeof actClusterSchema>;
 
-/** A verb of a scenario's timeline in which places stand for cities. */
+/** A scenario verb that also accepts placeholders in place of sites. */
 type Placed<V> = V extends unknown
   ? {
       readonly [Field in keyof V]: Field extends "site"
@@ -51,7 +51,10 @@ type Placed<V> = V extends unknown
   : never;
 export type PlacedVerb = Placed<Verb>;
 
-/** What must have been saved since the verb before, by how many cities, and how long to wait for it at most. */
+/**
+ * Delays a verb until `saved` writes from `fromCities` cities are acknowledged after the previous one, or `byMs`
+ * passes.
+ */
 const gateSchema = z.strictObject({
   saved: z._default(count, 1),
   fromCities: z._default(count, 1),
@@ -112,9 +115,9 @@ const answer = z.pipe(
 const predictSchema = z.strictObject({
   ask: text,
   answers: z.array(answer).check(z.minLength(2), z.maxLength(4)),
-  /** The first answer whose bound the measured number does not exceed is the true one. */
+  /** The correct answer is the first whose bound the measured value does not exceed. */
   truth: z.strictObject({ metric: z.enum(measureNames), upTo: z.array(z.number()) }),
-  /** Why each answer is wrong, where it is: told with the result. An empty one says nothing. */
+  /** Why each answer is wrong, shown with the result. Empty strings are skipped. */
   whyNot: z.optional(z.array(z.string().check(z.maxLength(100))).check(z.maxLength(4))),
 });
 export type Prediction = z.infer<typeof predictSchema>;
@@ -133,18 +136,18 @@ const actSchema = z.strictObject({
   title,
   minutes,
   cluster: z._default(actClusterSchema, {}),
-  /** How many cities replicate; the rest are customers. Absent: as many as the system can be. */
+  /** How many cities hold data. The rest are clients. Defaults to as many as the system allows. */
   cities: z.optional(z.int().check(z.gte(1), z.lte(limits.sitesPerPod))),
-  /** Which side of a split has the leader. */
+  /** The side of a partition that has the primary. */
   leader: z.optional(z.enum(["few", "many"])),
   task: z.strictObject({
     do: actTaskSchema.shape.do,
     ask: z._default(z.string().check(z.maxLength(300)), ""),
     by: z._default(actTaskSchema.shape.by, "site"),
-    /** `merge`: for which exercise (`lib/exercise`) everybody writes a function. */
+    /** The exercise id, for a `merge` task. */
     exercise: actTaskSchema.shape.exercise,
   }),
-  /** The act before this one whose functions its class has written: one of them merges what this act's task is about. */
+  /** Id of an earlier merge exercise act. One of the functions written there merges this act's key. */
   runs: z.optional(id),
   /** An earlier act. The site that it promoted starts as primary, and the result shows both failover times. */
   compareWith: z.optional(id),
@@ -163,12 +166,12 @@ const actSchema = z.strictObject({
 });
 export type Act = z.infer<typeof actSchema>;
 
-/** The language in which a class reads the lesson: screens break its lines, and readers speak it, by that. */
+/** The lesson's language tag, for line breaking and screen readers. */
 const lang = z
   .string()
   .check(z.regex(/^[a-z]{2,3}(-[a-z0-9]{2,8}){0,3}$/i, "expected a language such as de, hi or ar"));
 
-/** A lesson. Its file may say of which version it is: see `read.ts`. */
+/** A lesson file, apart from its optional `version`, which `lessonOf` handles. */
 export const lessonSchema = z.strictObject({
   name: title,
   lang: z.optional(lang),
@@ -180,10 +183,10 @@ export const lessonSchema = z.strictObject({
   acts: z.array(actSchema).check(z.minLength(1), z.maxLength(30)),
 });
 export type Lesson = z.infer<typeof lessonSchema>;
-/** A lesson as a person writes it. */
+/** A lesson before defaults are applied. */
 export type LessonInput = z.input<typeof lessonSchema>;
 
-/** The language that most readers of a script read, for a lesson that does not say its own. */
+/** The most common language for each script. */
 const byScript: readonly (readonly [lang: string, letters: RegExp])[] = [
   ["ar", /\p{Script=Arabic}/u],
   ["he", /\p{Script=Hebrew}/u],
@@ -199,7 +202,7 @@ const byScript: readonly (readonly [lang: string, letters: RegExp])[] = [
   ["zh", /\p{Script=Han}/u],
 ];
 
-/** In which language a lesson is written: what it says, else what its letters say; undefined where they are Latin. */
+/** The declared language, or a guess from the script. Undefined for Latin and unlisted scripts. */
 export function languageOf({ lang, name, acts }: Lesson): string | undefined {
   if (lang !== undefined) return lang;
   const words = [

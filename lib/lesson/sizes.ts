@@ -7,7 +7,7 @@ import type { ActCluster } from "./schema";
 
 type Size = number | "majority" | "all";
 
-/** `majority` and `all` as numbers, for a system of so many sites. */
+/** Resolves `majority` and `all` to numbers for a cluster of this many sites. */
 export function sized({ sync, quorum, ...patch }: ActCluster, sites: number): ClusterPatch {
   const copies = quorum?.n === undefined ? defaultCopies(patch) : numberOf(quorum.n, sites);
   const owners = Math.min(copies, sites);
@@ -16,7 +16,7 @@ export function sized({ sync, quorum, ...patch }: ActCluster, sites: number): Cl
   return {
     ...patch,
     ...(sync && {
-      // The leader has a write already: with half of the others it is on a majority.
+      // The primary already has the write, so it counts towards the majority.
       sync: {
         ...syncRest,
         ...(count && { count: count === "majority" ? sites >> 1 : numberOf(count, sites - 1) }),
@@ -43,19 +43,19 @@ function numberOf(size: Size, of: number): number {
   return size === "majority" ? (of >> 1) + 1 : size;
 }
 
-/** How many sites a system can be made of, or how many decide in it: the rest of a class are its customers, or learn. */
+/** The maximum number of sites, or of voters under consensus. The remaining cities are clients or learners. */
 export function sitesAtMost({ preset }: ActCluster, { mode, failover }: Cluster): number {
   if (mode === "single") return 1;
   if (mode === "active-passive" && failover === "peer") return 2;
-  // Systems that are sold as a pair: a leader and its standby.
+  // Presets that are a fixed primary and standby pair.
   if (presets.find(({ name }) => name === preset)?.sites === 2) return 2;
   return mode === "consensus" ? votersAtMost : limits.sitesPerPod;
 }
 
-/** As many as agree on a write in practice; more would make each write slower and no safer. */
+/** The usual limit in practice, since every extra voter slows writes. */
 const votersAtMost = 5;
 
-/** Fewer than these show nothing of what a mode is about. */
+/** The fewest sites that can demonstrate each mode. */
 const least: Readonly<Record<Cluster["mode"], number>> = {
   single: 1,
   "active-passive": 2,
@@ -64,7 +64,7 @@ const least: Readonly<Record<Cluster["mode"], number>> = {
   consensus: 3,
 };
 
-/** The smallest number of sites with which a system works. */
+/** The smallest cluster size for which the configuration is valid, or null if there is none. */
 export function sitesAtLeast(patch: ActCluster): number | null {
   for (let sites = 1; sites <= limits.sitesPerPod; sites += 1) {
     const cluster = resolveCluster(sized(patch, sites));

@@ -17,18 +17,18 @@ import type { Act } from "./schema";
 const atMs = z.number();
 const count = z.int().check(z.gte(0));
 
-/** The cities that are there when an act may begin, students' and bots'. */
+/** The cities present, including bots. Carried by every event that may start an act. */
 const here = z
   .array(z.object({ site: siteIdSchema, lat: z.number(), lon: z.number(), isBot: z.boolean() }))
   .check(z.maxLength(100));
 
-/** How the pod of the act is doing. */
+/** The status of the act's pod. */
 const progressSchema = z.object({
-  /** Who leads now; null where nobody does, or everybody. */
+  /** The current primary, or null if there is none or the mode has none. */
   leader: z.nullable(siteIdSchema),
-  /** Whether every city of the pod is there and writes can be saved, so that there is something to break. */
+  /** True when every site has joined and the pod accepts writes. */
   isReady: z.boolean(),
-  /** Writes saved since the pod began, by the city that made them. */
+  /** Acknowledged writes since the pod started, by originating city. */
   savedBy: z.record(z.string(), count),
   /** Absent in the simulator and in logs of format 2, where no student causes a fault. */
   failed: z.optional(
@@ -45,14 +45,14 @@ const progressSchema = z.object({
 export type Progress = z.infer<typeof progressSchema>;
 
 /**
- * Everything that moves a lesson on. Its state is the fold of these and nothing else. `atMs` is one clock
- * that survives a restart. An event that leaves the state as it was, as most ticks do, need not be kept.
+ * The lesson state is a pure fold of these events. `atMs` is on a clock that survives restarts. Events that change
+ * nothing, such as most ticks, need not be stored.
  */
 export const lessonEventSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("next"), atMs, here }),
-  /** To the question of this act again; from there to the result of the act before. */
+  /** Returns to this act's prediction step or, from there, to the previous act's result. */
   z.object({ type: z.literal("back"), atMs, here }),
-  /** Past the rest of this act. */
+  /** Skips the rest of this act. */
   z.object({ type: z.literal("skip"), atMs, here }),
   z.object({ type: z.literal("act"), atMs, here, id: z.string(), step: actStepSchema }),
   z.object({ type: z.literal("takeaway"), show: z.boolean() }),
@@ -62,23 +62,23 @@ export const lessonEventSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("left"), seat: seatIdSchema }),
   /** A student asks the lab to carry out a `byHand` step for them. */
   z.object({ type: z.literal("assist"), site: siteIdSchema, do: z.string() }),
-  /** A city has tried a function on all accidents. */
+  /** A student has run a merge function against all test cases. */
   z.object({ type: z.literal("tried"), seat: seatIdSchema, act: z.string(), tried: triedSchema }),
-  /** The function that the class runs: the teacher's choice. */
+  /** The teacher selects the merge function that the class will run. */
   z.object({ type: z.literal("choose"), atMs, here, code: triedSchema.shape.code }),
-  /** The teacher's clock stands still: nothing happens by itself until it goes on. */
+  /** Pauses the lesson clock, and with it all automatic steps. */
   z.object({ type: z.literal("stop"), atMs }),
   z.object({ type: z.literal("go"), atMs }),
-  /** What the act of that round came to so far; the last one counts. */
+  /** The result of a round so far. Supersedes earlier ones. */
   z.object({ type: z.literal("measured"), act: z.string(), round: count, result: actResultSchema }),
 ]);
 export type LessonEvent = z.infer<typeof lessonEventSchema>;
 export type LessonEventOf<Type extends LessonEvent["type"]> = Extract<LessonEvent, { type: Type }>;
 
-/** The act under way. */
+/** The state of the current act. */
 export type ActRun = {
   readonly index: number;
-  /** Counts acts begun, repeated ones too: names this one among all. */
+  /** Identifies this run. Incremented whenever an act starts or restarts. */
   readonly round: number;
   readonly step: ActStep;
   /** Within the step `explain`: the takeaway has replaced the result. */
@@ -86,18 +86,18 @@ export type ActRun = {
   readonly sinceMs: number;
   readonly formation: Formation;
   readonly sites: readonly PlacedSite[];
-  /** Nothing breaks, and no waiting time runs, before the act's pod has been at work once. */
+  /** Faults and timers wait until the pod has been ready once (`at-work`). */
   readonly pod: "unseen" | "awaited" | "at-work";
   /** Null until the first verb of the act needs them. */
   readonly places: Places | null;
-  /** How many lines of the act's break have been performed, and when the last one was or the break began. */
+  /** The number of completed break steps. `lastMs` is the time of the latest, or of the start of the break. */
   readonly done: number;
   readonly lastMs: number;
-  /** The line that the teacher did not wait for: it is due at once. Null while the act has taken its own time. */
+  /** Index of the step that the teacher fast-forwarded, which is due at once. Null if there is none. */
   readonly hurried: number | null;
-  /** What every city had saved by then. */
+  /** Acknowledged writes per city when the last break step completed. */
   readonly savedBefore: Readonly<Record<string, number>>;
-  /** When the step began by itself: a Next pressed at that moment was meant for the step before. */
+  /** When this step started, if it did so automatically. Used to debounce Next. */
   readonly turnedAtMs: number | null;
   /** The step that students are being asked to carry out, since `lastMs`. */
   readonly asking: (HandStep & { readonly isOverdue: boolean }) | null;
@@ -113,29 +113,29 @@ export type ActRun = {
 
 type Measured = { readonly round: number; readonly result: ActResult };
 
-/** A class on its way through a lesson: plain data, the fold of its events. */
+/** A class's progress through a lesson, as plain data. */
 export type LessonState = {
   /** Null in the lobby and after the last act. */
   readonly run: ActRun | null;
   readonly isOver: boolean;
   readonly rounds: number;
-  /** By act, then by seat: which answer. */
+  /** The predicted answer's index, by act and seat. */
   readonly answers: Readonly<Record<string, Readonly<Record<string, number>>>>;
-  /** By act, then by seat: the best function that it has tried, the last of equals. */
+  /** The latest passing merge function, or else the latest attempt, by act and seat. */
   readonly written: Readonly<Record<string, Readonly<Record<string, Tried>>>>;
-  /** By the act in which it was written: the function that the teacher has chosen for the class. */
+  /** The teacher's chosen merge function, by the act in which it was written. */
   readonly chosen: Readonly<Record<string, string>>;
-  /** By act: the last round in which it was broken, and what each act came to. */
+  /** The latest round in which faults were injected, by act. */
   readonly played: Readonly<Record<string, number>>;
   readonly results: Readonly<Record<string, Measured>>;
-  /** In how many acts each city has held data (where a majority decides: has voted), and has led. */
+  /** Per city, the number of acts in which it held data or voted (`held`) and was primary (`led`). */
   readonly held: Readonly<Record<string, number>>;
   readonly led: Readonly<Record<string, number>>;
-  /** Since when the teacher's clock stands still. */
+  /** When the lesson clock was paused, or null while it runs. */
   readonly stoppedAtMs: number | null;
 };
 
-/** A class in the lobby. */
+/** The initial state. */
 export const lobby: LessonState = {
   run: null,
   isOver: false,
@@ -150,21 +150,21 @@ export const lobby: LessonState = {
   stoppedAtMs: null,
 };
 
-/** What whoever runs the class has to do now, in this order. */
+/** A side effect for the host of the lesson to run. Order matters. */
 export type LessonCommand =
-  /** A pod of its own for this act: seats move to it, and the one before is closed. */
+  /** Creates a pod for this act, moves the seats to it and closes the previous pod. */
   | { readonly do: "form"; readonly act: string; readonly round: number; readonly formation: Formation }
-  /** The world's clients of that pod. */
+  /** Starts the pod's background traffic. */
   | { readonly do: "traffic"; readonly ratePerSec: number; readonly keys: readonly string[] }
   | { readonly do: "perform"; readonly verb: Verb }
   /** A student has carried out a step: the trace should say that the fault was intended. */
   | { readonly do: "note"; readonly verb: HandStep["do"]; readonly site: SiteId }
-  /** Everything that is broken: network, clocks, disks, pauses and crashed cities. */
+  /** Repairs every fault: network, clocks, disks, pauses and crashes. */
   | { readonly do: "heal" }
-  /** Back to the lobby: no pod is left. */
+  /** Closes the pod and returns to the lobby. */
   | { readonly do: "disband" };
 
-/** The state after an event, and what has to be done now. */
+/** The state after an event, and the commands to run. */
 export type LessonTurn = { readonly state: LessonState; readonly commands: readonly LessonCommand[] };
 
 export function isTakeawayNext({ takeaway }: Act, { step, showsTakeaway }: ActRun): boolean {

@@ -7,7 +7,7 @@ import type { ActCluster } from "./schema";
 
 const nameOf = (preset: string | undefined) => presets.find(({ name }) => name === preset)?.plainly;
 
-/** What a class calls a preset: "PostgreSQL, asynchronous". */
+/** A preset's display name, such as "PostgreSQL, asynchronous". */
 export const presetWords = (preset: string): string => nameOf(preset) ?? preset;
 
 const modes: Readonly<Record<Cluster["mode"], string>> = {
@@ -18,7 +18,7 @@ const modes: Readonly<Record<Cluster["mode"], string>> = {
   consensus: "Consensus",
 };
 
-/** The system of an act in a few plain words: "PostgreSQL, asynchronous"; `runs`: it merges as the class has written. */
+/** A short label for an act's system. `runs` is set if it uses a student's merge function. */
 export function systemWords(patch: ActCluster, runs?: string): string {
   if (runs !== undefined) return "Active-active, custom merge";
   const { preset, mode } = patch;
@@ -28,14 +28,14 @@ export function systemWords(patch: ActCluster, runs?: string): string {
   return `${system.split(",")[0]}, ${special}`;
 }
 
-/** A system that a class chose by itself, as the result of its act has it. */
+/** Describes a system that the class chose, for the act's result. */
 export function chosenSystem(cluster: Cluster): NonNullable<ActResult["system"]> {
   const preset = presetOf(cluster);
   const { mode, merge } = cluster;
   return { preset, words: systemWords(preset === null ? { mode, merge } : { preset }) };
 }
 
-/** The one thing that an act has changed about its system, told instead of what the system is known for. */
+/** The act's most significant override, which replaces the preset's own qualifier in the label. */
 function specialOf({
   merge,
   mode,

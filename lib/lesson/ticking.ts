@@ -4,12 +4,12 @@ import { performed, placesOf } from "./places";
 import { type Act, type BreakVerb, type Gate, isByHand, type Lesson } from "./schema";
 import type { ActRun, LessonCommand, LessonEventOf, LessonState, LessonTurn, Progress } from "./state";
 
-/** How long a break waits for a pod that does not begin to work. */
+/** How long the break step waits for the pod to become ready before it proceeds anyway. */
 const readyByMs = 20_000;
 
 /**
- * What time does to a lesson: it breaks what is due, goes on to watching when everything is broken, and
- * heals and shows the result when that has been watched for long enough.
+ * Advances the lesson in time: injects the faults that are due, moves to `see` after the last, and after `seeMs`
+ * heals the cluster and shows the result.
  */
 export function ticked(
   lesson: Lesson,
@@ -45,7 +45,7 @@ export function ticked(
     : { state: { ...state, played, run: broken.run }, commands: broken.commands };
 }
 
-/** The timers of an act start once its pod can save writes: the wait for its cities does not count. */
+/** Starts the act's timers once the pod accepts writes, so that start-up time does not count. */
 function awaited(run: ActRun, atMs: number, { isReady }: Progress): ActRun {
   if (run.pod === "at-work") return run;
   if (isReady || run.hasLeaderFailed || atMs - run.lastMs >= readyByMs)
@@ -53,7 +53,7 @@ function awaited(run: ActRun, atMs: number, { isReady }: Progress): ActRun {
   return run.pod === "awaited" ? run : { ...run, pod: "awaited" };
 }
 
-/** Performs every line that is due, up to one that waits for students. */
+/** Runs every step that is due, stopping at one that waits for students. */
 function breaking(act: Act, start: ActRun, atMs: number, progress: Progress): RunTurn {
   let run = start;
   const commands: LessonCommand[] = [];
@@ -107,7 +107,7 @@ function isDue({ afterMs, when }: BreakVerb, run: ActRun, atMs: number, progress
   return saved >= when.saved && fromCities >= when.fromCities;
 }
 
-/** When time alone takes the act on, to its next accident or to its result; null where something else is waited for. */
+/** When the act will advance to its next fault or its result. Null if that depends on more than time. */
 export function goesOnAt(act: Act, run: ActRun, progress: Progress): number | null {
   if (run.step === "predict" || run.step === "explain" || run.pod !== "at-work") return null;
   const line = act.break[run.done];
@@ -119,12 +119,12 @@ export function goesOnAt(act: Act, run: ActRun, progress: Progress): number | nu
   return isDue(line, run, atMs, progress) ? atMs : null;
 }
 
-/** A class of two cannot write from three cities: only time opens that gate. */
+/** True if the gate needs more cities than the class has, so that only its timeout can open it. */
 export function isOutOfReach({ fromCities }: Gate, { formation }: ActRun): boolean {
   return fromCities > citiesIn(formation);
 }
 
-/** How much has been saved since the last line was performed, and by how many cities. */
+/** The writes acknowledged since the last step, and the number of cities that made them. */
 export function savedSince(
   { savedBefore }: Pick<ActRun, "savedBefore">,
   { savedBy }: Progress,

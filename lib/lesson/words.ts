@@ -6,7 +6,7 @@ import type { ActRun, LessonState } from "./state";
 import { isTakeawayNext } from "./state";
 import { modeOf } from "./written";
 
-/** What Next does now, in words for the teacher. */
+/** The label of the teacher's Next button. */
 export function nextWords(lesson: Lesson, { run, isOver }: Pick<LessonState, "run" | "isOver">): string {
   const act = lesson.acts[run?.index ?? -1];
   if (run === null || act === undefined) return isOver ? "The lesson is over" : beginWords(lesson, 0);
@@ -37,7 +37,7 @@ function breakWords(act: Act, from: number): string | null {
   return line === undefined ? null : lineWords(line, act.cluster);
 }
 
-/** What is going to break, as the class is told with the question: the gravest of it, and only that. */
+/** Announces the act's most severe fault. Shown with the prediction question. */
 export function soonWords({ break: lines, cluster }: Act): string | null {
   const gravest =
     lines.find((line) => line.do === "crash") ??
@@ -46,10 +46,10 @@ export function soonWords({ break: lines, cluster }: Act): string | null {
   return gravest === undefined ? null : inAMoment(gravest, cluster);
 }
 
-/** The line to say while the class begins its task and nothing has broken yet; null at any other time. */
+/** The teacher's script between the start of the task and the first fault. Null at any other time. */
 export function untilWords({ break: [first], task, cluster }: Act, { step, done }: ActRun): string | null {
   if (step !== "break" || done > 0 || first === undefined) return null;
-  // Where nothing is waited for, the break is there as soon as anybody can book.
+  // An undelayed fault is about to be injected, and the bookings should come after it.
   const isAtOnce = first.when === undefined && first.afterMs === 0;
   return `${task.do === "book" && isAtOnce ? "Do not book yet." : begin[task.do]} ${inAMoment(first, cluster)}`;
 }
@@ -102,7 +102,7 @@ function whoIsAsked(place: string, primary: string): string {
   return place === "$few" || place === "$many" ? "half the class" : who(place, primary);
 }
 
-/** Who a place is, in a sentence. */
+/** A placeholder as a noun phrase. */
 function who(place: string | undefined, primary = "the primary"): string {
   switch (place) {
     case "$leader":
@@ -120,10 +120,10 @@ function who(place: string | undefined, primary = "the primary"): string {
   }
 }
 
-/** An accident as a sentence: whom it happens to, and what happens. */
+/** A fault as the subject and predicate of a sentence. */
 type AccidentWords = { readonly subject: string; readonly happens: string };
 
-/** "the primary", "crashes". */
+/** For example, "the primary" and "crashes". */
 export function accidentWords(verb: PlacedVerb): AccidentWords {
   switch (verb.do) {
     case "partition": {
@@ -179,13 +179,13 @@ function told(place: string | undefined, happens: string): AccidentWords {
 
 const plurals: Readonly<Record<string, string>> = { is: "are", crashes: "crash", goes: "go" };
 
-/** "is cut off" of several: "are cut off"; "pauses": "pause". */
+/** Makes a predicate plural: "is cut off" becomes "are cut off". */
 function plural(happens: string): string {
   const [verb = "", ...rest] = happens.split(" ");
   return [plurals[verb] ?? verb.replace(/s$/, ""), ...rest].join(" ");
 }
 
-/** What a teacher chooses from; a file may say much more. */
+/** The faults that the lesson editor offers. A lesson file can use any verb. */
 export const usualAccidents: readonly PlacedVerb[] = [
   { do: "partition", groups: [["$leader"]] },
   { do: "crash", site: "$leader", disk: "kept" },

@@ -7,10 +7,7 @@ import { presets } from "../scenario/presets/all";
 import type { Act, ActCluster, Lesson } from "./schema";
 import type { LessonState } from "./state";
 
-/**
- * The task of an act, and the key that it is about. Where writes of several cities to one key could not be
- * merged, everybody has a page of their own: `$city` stands for its name until a seat has the task.
- */
+/** An act's task and its key. Outside active-active, each city writes its own page, and `taskAt` fills in `$city`. */
 export function taskOf({ task, cluster }: Pick<Act, "task" | "cluster">): ActTask {
   return { ...task, key: keyOf(task.do, modeOf(cluster) === "active-active") };
 }
@@ -37,12 +34,12 @@ function keyOf(task: ActTask["do"], isMerged: boolean): string {
   }
 }
 
-/** So many of a class's functions are told; the rest are of one city each. */
+/** Only this many of the most common functions are listed. */
 const toldMost = 12;
 
 type Written = Pick<LessonState, "written" | "chosen">;
 
-/** The act for which a class writes the functions that this act is about: itself, or the one whose function it runs. */
+/** The merge exercise that supplies this act's functions: the act itself, or the one named by `runs`. */
 export function writingAct(lesson: Lesson, act: Act | undefined): Act | null {
   if (act === undefined) return null;
   if (act.task.do === "merge") return act;
@@ -50,8 +47,8 @@ export function writingAct(lesson: Lesson, act: Act | undefined): Act | null {
 }
 
 /**
- * What the class has written in an act, the most common first. Functions that make the same of every accident are one,
- * however they are typed: it is told in its shortest form.
+ * The functions submitted in an act, most common first. Those with the same results on every test case are grouped
+ * and represented by the shortest source.
  */
 export function functionsIn({ written, chosen }: Written, act: string): readonly ClassFunction[] {
   const groups = new Map<number, Tried[]>();
@@ -69,14 +66,14 @@ export function functionsIn({ written, chosen }: Written, act: string): readonly
   return inOrder.slice(0, toldMost).map((each) => ({ ...each, isChosen: each.code === runs }));
 }
 
-/** Who has a function with which nothing goes wrong. */
+/** The seats whose function passes every test case. */
 export function whoHasIt({ written }: Written, act: string): readonly SeatId[] {
   return Object.entries(written[act] ?? {}).flatMap(([seat, { wrong }]) =>
     wrong === 0 ? [seat as SeatId] : [],
   );
 }
 
-/** Everything that a class has written, act by act, for its report. */
+/** The submitted functions of each act, for the class report. */
 export function writtenIn({ acts }: Lesson, state: LessonState): NonNullable<ClassReport["written"]> {
   return acts.flatMap(({ id, title, task }) => {
     const tried = Object.keys(state.written[id] ?? {}).length;
@@ -89,8 +86,8 @@ export function writtenIn({ acts }: Lesson, state: LessonState): NonNullable<Cla
 }
 
 /**
- * The system of an act. Where it runs what the class has written, that is the function that the teacher chose, else the
- * most common one; a class that has written nothing sees the one that is right.
+ * The act's cluster configuration. If it runs a student's function, that is the teacher's choice, or else the most
+ * common submission, or else the model answer.
  */
 export function clusterOf(lesson: Lesson, state: Written, act: Act): ActCluster {
   const { cluster } = act;

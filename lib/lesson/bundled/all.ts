@@ -20,7 +20,7 @@ import { splitBrain } from "./split-brain";
 
 const played = [gitlab2017, stripe2019, github2018, cloudflare2017] as const;
 
-/** Four outages that a class lives through; every other one has an act that can take the place of one of these. */
+/** Plays four of the outages. A teacher can swap in the act of any other. */
 const theyMadeTheNews: BundledLesson = {
   id: "they-made-the-news",
   group: "In production",
@@ -41,7 +41,7 @@ const theyMadeTheNews: BundledLesson = {
   }),
 };
 
-/** Every lesson that ships with the lab, in the order in which a teacher is shown them. */
+/** All bundled lessons, in catalogue order. */
 export const bundledLessons: readonly BundledLesson[] = [
   handsOn,
   taster,
@@ -59,13 +59,13 @@ export const bundledLessons: readonly BundledLesson[] = [
   fiveNines,
 ];
 
-/** The bundled lesson of that id; null where there is none. */
+/** Returns the bundled lesson with this id, or null. */
 export function lessonNamed(name: string): Lesson | null {
   const bundled = bundledLessons.find(({ id }) => id === name);
   return bundled === undefined ? null : lessonSchema.parse(bundled.lesson);
 }
 
-/** Every act that a teacher can take into another lesson, by where it is from: each outage has one. */
+/** The acts that a teacher can copy into another lesson, grouped by lesson. Includes the act of every outage. */
 export function actsToTake(): readonly (Lesson & { readonly id: string })[] {
   return bundledLessons.map(({ id, lesson }) => {
     const acts = id === theyMadeTheNews.id ? outages.map(({ act }) => act) : lesson.acts;

@@ -1,6 +1,6 @@
 import type { LessonInput } from "../schema";
 
-/** What a lesson says or takes for granted of real systems, and where a reader can check it. */
+/** A claim that the lesson makes or assumes about real systems, with its source. */
 type LessonFact = { readonly says: string; readonly source: string };
 
 /** The sections of the catalogue, in order. */
@@ -12,19 +12,19 @@ export const lessonGroups = [
   "In production",
 ] as const;
 
-/** A lesson that ships with the lab; `id` is its name in addresses and on command lines. */
+/** A lesson that ships with Faultline. `id` identifies it in URLs and CLI arguments. */
 export type BundledLesson = {
   readonly id: string;
   readonly group: (typeof lessonGroups)[number];
-  /** What a teacher who chooses sees first: a title of a few words, and what there is to see. */
+  /** Title and one-line summary in the catalogue. */
   readonly card: { readonly title: string; readonly line: string };
   readonly lesson: LessonInput & { readonly topics: string[]; readonly objectives: string[] };
   readonly facts?: readonly LessonFact[];
 };
 
 /**
- * Nothing breaks before the class has begun: who has never saved anything does not notice when it cannot.
- * Where nobody begins, the lesson goes on all the same.
+ * Delays the first fault until students are writing, since an idle student would not notice the outage. The act
+ * proceeds anyway after `byMs`.
  */
 export const onceBegun = { afterMs: 6000, when: { saved: 10, fromCities: 3, byMs: 15_000 } } as const;
 

@@ -192,7 +192,7 @@ const lastTickets: ActInput = {
   break: [
     { do: "op", session: "office", site: "$leader", op: { f: "increment", key: "tickets", by: 24 } },
     { afterMs: 3000, do: "partition", groups: [["$few"]] },
-    // What a half has among its cities it can sell, and each sees its own number fall; the rest it cannot.
+    // The sale of 6 fits within each side's escrow share. The sale of 14 does not.
     ...[6, 14].flatMap((amount) => [
       { ...sale(amount), afterMs: 3000, session: "one", site: "$few" } as const,
       { ...sale(amount), session: "other", site: "$many" } as const,

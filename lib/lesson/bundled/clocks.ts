@@ -25,7 +25,7 @@ const oneFastClock: ActInput = {
       "Its votes have the latest timestamps, so they win.",
       "",
     ],
-    // No share of lost votes shows that the fast city lost its own: that answer gets no room.
+    // No value of `lostShare` shows that the fast site lost its own votes, so that answer's range is negligible.
     truth: { metric: "lostShare", upTo: [0.12, 0.120001, 1] },
   },
   break: [{ ...onceBegun, ...fast }],
@@ -67,7 +67,7 @@ const oldPrice: ActInput = {
       site: "$random",
       op: { f: "put", key: "price", value: "the older one" },
     },
-    // Whoever writes the newer one has seen the older one by then: live, a city may take a second to save it.
+    // The second writer must have seen the first write, which can take a second to commit in a live class.
     {
       ...{ afterMs: 3000, when: { saved: 1, byMs: 8000 } },
       do: "op",
@@ -85,7 +85,7 @@ const oldPrice: ActInput = {
   ],
 };
 
-/** Prices again and no votes: two people who vote at the same instant overwrite each other under any clock. */
+/** Uses prices rather than votes, because concurrent votes overwrite each other under any clock. */
 const clocksThatLearn: ActInput = {
   ...oldPrice,
   id: "clocks-that-learn",

@@ -133,7 +133,7 @@ const fiveLoseTwo: ActInput = {
 
 const leaderFreezes: ActInput = {
   ...common,
-  // Its driver looks for the leader itself: a copy takes no writes.
+  // MongoDB secondaries reject writes, so clients are routed to the leader as its driver would do.
   cluster: { preset: "mongodb-replica-set" },
   task: { ...common.task, by: "route" },
   id: "leader-freezes",

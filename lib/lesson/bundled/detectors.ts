@@ -2,8 +2,8 @@ import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
 
 /**
- * Three times the leader's line to whoever watches it is silent: well over the shorter patience and well under the
- * longer one, on a busy network too. In between the leader has the time to lead again.
+ * Length of each of the three heartbeat gaps: well above the short failure timeout and well below the long one, even
+ * on a busy network. The time between gaps allows for failback.
  */
 const silentMs = 4500;
 const stutter = { do: "cut", from: "$leader", to: "coordinator" } as const;
@@ -26,7 +26,7 @@ const nervous: ActInput = {
   id: "nervous",
   title: "A two-second timeout",
   minutes: 6,
-  // No preset: PostgreSQL's Patroni leaves the lead where it is.
+  // No PostgreSQL preset, because Patroni does not fail back.
   cluster: {
     mode: "active-passive",
     failback: "preempt",

@@ -1,7 +1,7 @@
 import { takeawayFor } from "../../glossary/glossary";
 import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
 
-/** Five nines allow 315 s a year. So often may an outage of this length happen. */
+/** Each bound is the yearly budget of 315 s divided by that answer's number of outages. */
 const howOften: Omit<Question, "ask"> = {
   answers: ["Every day", "Every week", "About once a month", "Once a year"],
   whyNot: [
@@ -151,7 +151,7 @@ const burntDisk: ActInput = {
     whyNot: ["They were on that disk, and nowhere else.", ""],
     truth: { metric: "lostShare", upTo: [0, 1] },
   },
-  // Whoever starts it has to say that it may begin with nothing.
+  // A server with an empty disk must be promoted explicitly.
   break: [...fire, { afterMs: 2000, do: "promote", site: "$leader" }],
   seeMs: 8000,
   takeaway: takeawayFor("durability"),

@@ -10,7 +10,7 @@ const failover = {
   minutes: 4,
   cluster: { preset: "postgres-async" },
   task: { ...vote, by: "route" },
-  // Downtime is measured between saved writes, so they have to be frequent even in a class of two.
+  // Downtime is measured between acknowledged writes, so they must be frequent even in a class of two.
   traffic: { ratePerSec: 10 },
   seeMs: 3000,
   result: "failover",

@@ -42,8 +42,8 @@ const oneServer: ActInput = {
 };
 
 /**
- * Cut off from its copies for a while, a leader has saved what nobody else has; then it dies. Who lives in the city of
- * a copy is cut off with it, so most of the class are customers who do not.
+ * The primary acknowledges writes while partitioned from its replicas, then crashes. Students at replica sites cannot
+ * reach it either, so most of the class should be clients.
  */
 const cutThenCrash: ActInput["break"] = [
   { ...onceBegun, do: "partition", groups: [["$leader"]] },
@@ -235,7 +235,7 @@ const yourOwn: ActInput = {
   },
   break: [{ ...onceBegun, do: "partition", groups: [["$few"]] }],
   seeMs: 15_000,
-  // The table of all systems stands on the wall once the lesson is over.
+  // The projector shows the comparison of all systems after the lesson anyway.
   result: "failover",
   takeaway: takeawayFor("cap-theorem"),
   expect: [
@@ -244,7 +244,7 @@ const yourOwn: ActInput = {
   ],
 };
 
-/** Active-passive and active-active side by side, from one server to a system of the class's own. */
+/** Compares active-passive with active-active, starting from one server and ending with a system the class chooses. */
 export const oneOrTwo: BundledLesson = {
   id: "active-passive-or-active-active",
   group: "Start here",

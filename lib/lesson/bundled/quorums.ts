@@ -4,7 +4,7 @@ import { type ActInput, type BundledLesson, onceBegun } from "./bundled-lesson";
 const line = { do: "write", ask: "Write a line.", by: "site" } as const;
 const traffic = { ratePerSec: 4 } as const;
 
-/** Longer than to any other place on Earth, so that a hand feels what a question costs: 1.2 s there and back. */
+/** A 1.2 s round trip, exaggerated so that students can feel the latency of a quorum. */
 const farApart: ActInput["break"] = [
   { ...onceBegun, do: "link", from: "$leader", to: "$replicas", delayMs: 600 },
   { do: "link", from: "$replicas", to: "$replicas", delayMs: 600 },

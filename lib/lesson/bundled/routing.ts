@@ -29,7 +29,7 @@ const byName: ActInput = {
     ],
     truth: { metric: "customersWaitMs", upTo: [5500, 20_000, 3_600_000] },
   },
-  // Soon, while most of the twelve seconds are left: after six, the name would cost no more than a proxy does.
+  // Crash early, while most of the TTL remains. After six seconds, DNS would look no slower than a proxy.
   break: [{ ...leaderDies, afterMs: 3000 }],
   seeMs: 20_000,
   result: "failover",
@@ -120,7 +120,7 @@ const openConnection: ActInput = {
     truth: { metric: "customersWaitMs", upTo: [3000, 12_000, 3_600_000] },
   },
   break: [
-    // By then everybody's first address has run out: all look the name up anew while the leader is down, and hold that.
+    // The first TTL has expired by now, so clients resolve the name again while the primary is down and cache that.
     { ...leaderDies, afterMs: 9000 },
     { afterMs: 5000, do: "restart", site: "$leader" },
   ],

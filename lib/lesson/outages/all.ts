@@ -11,7 +11,7 @@ import { razorpay2019 } from "./razorpay-2019";
 import { stripe2019 } from "./stripe-2019";
 import { twilio2013 } from "./twilio-2013";
 
-/** Every outage that can be lived through, the latest first. A file of this folder that is not here fails a test. */
+/** All outages, newest first. A test checks that every outage in this folder is listed. */
 export const outages: readonly Outage[] = [
   amazon2025,
   cloudflare2020,

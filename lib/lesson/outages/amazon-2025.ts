@@ -11,13 +11,13 @@ const report: Source = {
 const put = (plan: string) => ({ f: "put", key: "address", value: plan }) as const;
 const swap = (from: string, to: string) => ({ f: "cas", key: "address", from, to }) as const;
 
-/** `late` is what the slow worker asks for; it looked when plan 1 was still the newest. */
+/** `late` is the slow worker's write, issued while plan 1 was still current. */
 const plans = (late: ReturnType<typeof put | typeof swap>): Outage["incident"]["timeline"] => [
   { atMs: 1000, do: "op", session: "planner", site: "virginia", op: put("plan 1") },
   { atMs: 2500, do: "link", from: "chicago", to: "virginia", oneWay: true, delayMs: 6000 },
   { atMs: 3000, do: "op", session: "slow-worker", site: "chicago", op: late },
   { atMs: 6000, do: "op", session: "fast-worker", site: "dallas", op: put("plan 9") },
-  // The clean-up takes plan 2 away wherever it finds it: so old a plan nobody can be using.
+  // The clean-up deletes plan 2, assuming that such an old plan cannot be in use.
   { atMs: 11_000, do: "op", session: "clean-up", site: "dallas", op: swap("plan 2", "no address") },
 ];
 

@@ -23,7 +23,7 @@ const opening: NonNullable<Outage["incident"]["timeline"]> = [
         op: { f: "put", key, value: `${40 * (i + 1)} pounds` },
       }) as const,
   ),
-  // Copying takes seconds over this slow line.
+  // Slow links keep the new replicas empty for several seconds.
   { atMs: 3500, do: "link", from: "london", to: "dublin", oneWay: true, delayMs: 4000 },
   { atMs: 3500, do: "link", from: "london", to: "paris", oneWay: true, delayMs: 4000 },
 ];

@@ -2,58 +2,57 @@ import type { Report } from "../../protocol/report";
 import type { ScenarioInput } from "../../scenario/schema";
 import type { ActInput } from "../bundled/bundled-lesson";
 
-/** A report that anybody can read. */
+/** A published incident report. */
 export type Source = {
   readonly title: string;
   readonly publisher: string;
-  /** As people write it; no more of it than the report shows. */
+  /** Human-readable, and no more precise than the report itself. */
   readonly date: string;
   readonly url: string;
 };
 
-/** One sentence, and where it was read. */
+/** A one-sentence statement and its source. */
 export type Fact = { readonly says: string; readonly source: Source };
 
 /**
- * An outage that made the news: what is known of it, the same accident in the lab, and what would have helped.
- * A file like this is all there is to one. What is said of the company comes from its sources alone; what is said
- * of the lab is measured in the run that somebody has just seen.
+ * A real outage: the published facts, a scenario that reproduces it, and a fix. Statements about the company come
+ * only from the sources. Statements about the simulation are measured from the run.
  */
 export type Outage = {
-  /** Its name in addresses and on command lines. */
+  /** Used in URLs and CLI arguments. */
   readonly id: string;
   readonly who: string;
   readonly when: string;
   readonly title: string;
-  /** How long it really took; absent where the sources that could be read do not say. */
+  /** The real duration. Absent if the available sources do not give it. */
   readonly lasted?: string;
   readonly facts: readonly [Fact, Fact, Fact];
   readonly question: {
     readonly ask: string;
     readonly answers: readonly string[];
-    /** Counted from 0. */
+    /** Index of the correct answer. */
     readonly right: number;
-    /** Who has not answered by then is waited for: what comes next gives it away. */
+    /** Playback waits here for an answer, because what follows would reveal it. */
     readonly byMs: number;
   };
-  /** What it came to, in the outage's own numbers. */
+  /** The real impact, as reported. */
   readonly cameTo: Fact;
-  /** What a run came to, in the numbers just measured. */
+  /** Describes the impact measured in a simulated run. */
   readonly measured: (report: Report) => string;
-  /** How the lab differs from what happened, in one sentence. */
+  /** How the simulation differs from the real incident, in one sentence. */
   readonly simplified: string;
-  /** A moment of the run and the time it stands for; absent where the sources name none. */
+  /** Maps simulation time to the incident's real time. Absent if the sources give no times. */
   readonly clock?: { readonly atMs: number; readonly utc: string; readonly timesAsFast: number };
   readonly incident: ScenarioInput;
-  /** The same accident with one thing changed. */
+  /** The same incident with one mitigation applied. */
   readonly cure: { readonly says: string; readonly scenario: ScenarioInput };
-  /** The same with a class, whose cities are the sites. */
+  /** The classroom version, in which the students' cities are the sites. */
   readonly act: ActInput;
 };
 
 type Traffic = NonNullable<ScenarioInput["traffic"]>[number];
 
-/** People of these cities, who ask whoever serves them: twice a second each, if nothing else is said. */
+/** One routed client per home city. By default, each writes twice a second. */
 export function people(
   homes: readonly string[],
   wishes: Pick<Traffic, "keys"> & Partial<Pick<Traffic, "everyMs" | "fromMs" | "toMs" | "mix">>,

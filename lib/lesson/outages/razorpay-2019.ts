@@ -90,7 +90,7 @@ export const razorpay2019: Outage = {
       truth: { metric: "lostShare", upTo: [0, 0.5, 1] },
     },
     break: [
-      // For a moment the second one does not get what is said to be saved.
+      // For two seconds, acknowledged writes do not reach the standby.
       { ...onceBegun, do: "cut", from: "$leader", to: "$replicas" },
       { afterMs: 2000, do: "crash", site: "$leader" },
     ],

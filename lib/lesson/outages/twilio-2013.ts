@@ -25,7 +25,7 @@ const incident: Outage["incident"] = {
   traffic: [
     ...people(["oregon", "virginia", "dublin"], { keys: [...balances], mix: { increment: 1 }, toMs: 17_000 }),
   ],
-  // Whoever starts it again puts it in charge again.
+  // The operator makes the restarted server primary again.
   timeline: [...startedAgain, { atMs: 8000, do: "promote", site: "oregon" }],
   expect: [{ metric: "lostWrites", atLeast: 15 }, { final: { site: "oregon", role: "primary" } }],
 };

@@ -9,14 +9,14 @@ import { textOf } from "../reading/text";
 import { parseLessonYaml } from "./lesson-yaml";
 import { isSameData, patchNode } from "./yaml-patch";
 
-/** A lesson as the file that a teacher keeps, passes on, and gives to the command line. */
+/** Serialises a lesson as a YAML file. */
 export function fileOf(lesson: Lesson): string {
   return stringify({ version: lessonVersion, ...plainLesson(lesson) }, { lineWidth: 100 });
 }
 
 export const tooLong = `This file is too large: a lesson can be at most ${limits.lessonBytes / 1024} KB.`;
 
-/** Opens a file of JSON or YAML, mistakes and all; an error is a sentence, for what is no lesson. */
+/** Parses a JSON or YAML lesson and repairs invalid fields. Errors are user-facing messages. */
 export function lessonIn(bytes: Uint8Array): Result<Mended, string> {
   if (bytes.length > limits.lessonBytes) return err(tooLong);
   const text = textOf(bytes);

@@ -35,7 +35,7 @@ import { createWorld, type World } from "../../sim/world";
 import type { Recording } from "../export/formats";
 import { pictureNow } from "../solo/picture";
 
-/** What an act came to: the report of its pod, and what its class would have been shown. */
+/** The pod's report for a simulated act, plus the result that the class would see. */
 export type ActReport = Report & {
   readonly act: string;
   readonly title: string;
@@ -44,10 +44,10 @@ export type ActReport = Report & {
 };
 
 const tickMs = 100;
-/** How long the class is asked, and how long it stays with the result. */
+/** Simulated time spent in the predict and explain steps. */
 const askedMs = 2000;
 const explainedMs = 3000;
-/** How often a server looks at its figures, at the least. */
+/** The longest interval at which a live server refreshes its metrics. */
 const figuresMs = 1000;
 const longestMs = 600_000;
 
@@ -57,16 +57,13 @@ type Class = {
   readonly seed: number;
   readonly students: number;
   readonly isBrief?: boolean;
-  /** Where they are: the first of the built-in places, unless somebody says. */
+  /** The students' cities. Defaults to the first built-in ones. */
   readonly from?: readonly City[];
-  /** Is shown the act ten times a second, from the question to its result. */
+  /** Observes the act on every tick, from the prediction to the result. */
   readonly look?: (state: LessonState, picture: () => PodPicture) => void;
 };
 
-/**
- * Plays one act of a lesson with a class of bots: a function of its arguments alone. In brief only what the
- * act's own promises are about is worked out.
- */
+/** Deterministically simulates one act with a class of bots. `isBrief` runs only the checks that the act expects. */
 export function playAct(lesson: Lesson, index: number, asked: Class): Result<Played, string> {
   const act = must(lesson.acts[index], "an act of this lesson");
   const through = goThrough(lesson, index, asked);
@@ -94,13 +91,13 @@ export function playAct(lesson: Lesson, index: number, asked: Class): Result<Pla
   });
 }
 
-/** What a teacher asks of an act that is being made: its numbers, and what it promises and did not show. */
+/** A trial run's metrics, and the expectations that it failed. */
 export type Tried = {
   readonly measures: Measures;
   readonly broken: readonly Act["expect"][number][];
 };
 
-/** The same in the shortest way, to be played a hundred times while somebody waits. */
+/** A minimal `playAct`, fast enough for the lesson editor to run a hundred times interactively. */
 export function tryAct(lesson: Lesson, index: number, asked: Omit<Class, "isBrief">): Result<Tried, string> {
   const act = must(lesson.acts[index], "an act of this lesson");
   const through = goThrough(lesson, index, { ...asked, isBrief: true });
@@ -113,7 +110,7 @@ export function tryAct(lesson: Lesson, index: number, asked: Omit<Class, "isBrie
 
 const checksIn = ({ expect }: Act) => expect.flatMap((each) => ("check" in each ? [each.check] : []));
 
-/** From the question to a pod at rest. */
+/** Runs an act from its prediction step until the pod has settled. */
 function goThrough(
   lesson: Lesson,
   index: number,
@@ -161,10 +158,10 @@ function goThrough(
   return ok({ world, plan: plan.value, figures: watch.read().act(atMs()) });
 }
 
-/** As long as a scenario's name may be; a lesson and its act have one each. */
+/** The limit on scenario names, which the lesson and act titles together can exceed. */
 const nameChars = 200;
 
-/** A school's network: everybody is close, whatever the map says. */
+/** Uses classroom LAN latency rather than geographic distance. */
 function planFor(name: string, { cluster, sites }: Formation, seed: number): Result<Plan, string> {
   const network = { delayMs: 2, jitterMs: 1 };
   const plan = planOf({
@@ -202,8 +199,8 @@ function createWatch(world: World, plan: Plan): { progress: () => Progress; read
     read,
     progress() {
       const { primary, phase } = world.coordinator.view();
-      // The figures are read all the time, as a server does: whether a read counts as stale depends on the losses
-      // known when it is judged.
+      // Refresh the metrics periodically, as a server does: whether a read counts as stale depends on the losses
+      // known at the time.
       if (world.schedule.nowMs() >= lookMs) {
         read().figures();
         lookMs += figuresMs;
@@ -213,20 +210,20 @@ function createWatch(world: World, plan: Plan): { progress: () => Progress; read
   };
 }
 
-/** The students of an act, played by bots, and the world's clients beside them. */
+/** The simulated students and background traffic of an act. */
 type SimClass = {
-  /** Everybody does the act's task from now on, about once a second. */
+  /** Starts every bot on the task, at about one operation a second. */
   readonly begin: (task: ActTask) => void;
   readonly order: (ratePerSec: number, keys: readonly string[]) => void;
   readonly stop: () => void;
 };
 
-/** A class with rhythms of its own for every seed. Nobody has begun yet. */
+/** Creates an idle class whose timing is determined by the seed. */
 function createSimClass(world: World, { sites, customers }: Formation, seed: number): SimClass {
   const { schedule, clients } = world;
   let isOver = false;
 
-  /** Again and again, each time after `pauseMs`, until the class stops. */
+  /** Runs `act` after each `pauseMs()` until the class stops. */
   function repeat(pauseMs: () => number, act: () => void): void {
     schedule.after(pauseMs(), () => {
       if (isOver) return;
@@ -237,7 +234,7 @@ function createSimClass(world: World, { sites, customers }: Formation, seed: num
 
   function student(site: SiteId, isSite: boolean, task: ActTask): void {
     const random = randomStream(seed, `student ${site}`);
-    // A customer has no copy of its own: all it can do is ask, as an application would.
+    // A client-only city has no replica, so its operations are always routed.
     const at = isSite && task.by === "site" ? { site } : ({ site: "route", home: site } as const);
     if (!hasDeeds(task)) return;
     const find = () => (task.do === "cart" ? findOf(partsOf(world.faults(), sites), site) : null);
@@ -279,8 +276,8 @@ function createSimClass(world: World, { sites, customers }: Formation, seed: num
 type Verdict = Report["expect"][number];
 
 /**
- * Holds what an act promises to show against what it showed. Its own measures go before a report's metrics, and
- * nobody asks for the `report` where they are enough.
+ * Checks the act's expectations. Act measures take precedence over report metrics of the same name, and `report` is
+ * built only if needed.
  */
 function judgeAct({ expect }: Act, report: () => Report, measures: Measures): Verdict[] {
   return expect.map((expectation) => {

@@ -4,15 +4,16 @@ import type { PodPicture } from "../../protocol/lab/picture";
 import { createRecordedRun } from "../solo/recorded-run";
 import { playAct } from "./play";
 
-/** One run of an act as its class will see it. */
+/** A preview of one run of an act. */
 export type ActShown = {
   /** Write availability over the act. */
   readonly served: readonly number[];
   readonly downMs: number;
-  /** The map when it was at its worst. */
+  /** The pod snapshot at the most severe moment. */
   readonly picture: PodPicture;
 };
 
+/** Simulates an act once for the lesson editor's preview. */
 export function showAct(
   lesson: Lesson,
   index: number,
@@ -34,7 +35,7 @@ export function showAct(
   });
 }
 
-/** How bad a picture looks: an outage counts most, then a cut network, then each crashed site. */
+/** Ranks snapshots: an outage counts most, then a partition, then each crashed site. */
 function badnessOf(picture: PodPicture | undefined): number {
   if (picture === undefined) return 0;
   const isOut = picture.outage !== null && picture.outage.firstOkMs === null;

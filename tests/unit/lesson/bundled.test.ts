@@ -8,7 +8,7 @@ import { systemWords } from "../../../lib/lesson/system-words";
 import type { SiteId } from "../../../lib/protocol/ids";
 
 test.each(bundledLessons.map(({ id, lesson }) => [id, lesson] as const))(
-  "%s can be read, and its acts fit into its minutes",
+  "%s is valid, and its acts fit its duration",
   (id, input) => {
     const read = lessonOf(JSON.parse(JSON.stringify(input)));
     if (!read.ok) throw new Error(`${read.error.path}: ${read.error.expected}`);
@@ -18,7 +18,7 @@ test.each(bundledLessons.map(({ id, lesson }) => [id, lesson] as const))(
   },
 );
 
-test("a lesson has one name, and what a class reads is short: a question, an answer, a line to say", () => {
+test("lesson names match their cards, and classroom text is within the length limits", () => {
   for (const { card, lesson } of bundledLessons) expect(lesson.name).toBe(card.title);
   for (const { acts } of actsToTake()) {
     for (const { say, predict, title } of acts) {
@@ -30,7 +30,7 @@ test("a lesson has one name, and what a class reads is short: a question, an ans
   }
 });
 
-/** From the first answer that what an act promises can make true to the last one. */
+/** The answers that are consistent with the act's expectations. */
 function rightIn({ predict, expect: promised }: Act): readonly number[] {
   const metric = predict?.truth.metric;
   const bounds = promised.find(
@@ -58,7 +58,7 @@ test("every question has one right answer, and a short sentence says why each ot
   }
 });
 
-test("a lesson that names a product says where a reader can check it", () => {
+test("a lesson that names a product cites a source", () => {
   const products = /MongoDB|Patroni|PostgreSQL|etcd|Riak|Cassandra|Redis|Yjs|Kafka|Cosmos/g;
   for (const { lesson, facts = [] } of bundledLessons) {
     const lines = lesson.acts.flatMap(({ say, predict }) => [...Object.values(say), predict?.ask ?? ""]);
@@ -68,16 +68,16 @@ test("a lesson that names a product says where a reader can check it", () => {
   }
 });
 
-test("what a textbook says is measured in acts that exist", () => {
+test("textbook claims refer to existing acts", () => {
   const ids = bundledLessons.flatMap(({ lesson }) => lesson.acts.map(({ id }) => id));
   for (const { says, acts } of claims) for (const act of acts) expect(ids, says).toContain(act);
 });
 
-test("an act that makes its system asynchronous is not called by what the preset does", () => {
+test("an ack override replaces the preset's qualifier in the system label", () => {
   expect(systemWords({ preset: "mysql-semisync", ack: "async" })).toBe("MySQL, asynchronous");
 });
 
-test("bots vote more often than they look, and look more often than they take one of the last seats", () => {
+test("bots mostly write when voting and mostly read when booking", () => {
   const looksOf = (task: "vote" | "book") => {
     const asked = { do: task, ask: "", key: "x", by: "site" } as const;
     const deeds = [1, 2, 3, 4, 5, 6, 7, 8].map((n) =>

@@ -64,14 +64,14 @@ const result: ActResult = {
   ...{ conflicts: 0, writeP50Ms: 2, merges: null, truth: 1 },
 };
 
-/** A class whose events are kept, as a server keeps them. */
+/** A class that logs its state-changing events, as a server does. */
 function createClass(of: Lesson = lesson) {
   let state: LessonState = lobby;
   const kept: LessonEvent[] = [];
   return {
     state: () => state,
     kept,
-    /** Does what an event asks for; the words of a refusal, or the names of what has to be done. */
+    /** Applies an event and returns its commands or its error message. */
     send(event: LessonEvent): readonly LessonCommand[] | string {
       const turn = conduct(of, state, event);
       if (!turn.ok) return turn.error;
@@ -92,7 +92,7 @@ function createClass(of: Lesson = lesson) {
 
 const mumbai = (verb: object) => ({ do: "perform", verb });
 
-test("Next leads a class from the lobby through an act, and time does the rest", () => {
+test("Next starts an act, and ticks advance it to the result", () => {
   const room = createClass();
   expect(room.send({ type: "next", atMs: 0, here })).toMatchObject([
     { do: "form", act: "leader-dies", round: 1, formation: { sites: here.map(({ site }) => site) } },
@@ -112,7 +112,7 @@ test("Next leads a class from the lobby through an act, and time does the rest",
   expect(room.step()).toBe("explain");
 });
 
-test("pages are told when the act goes on by itself, and not while it waits for the class or the teacher", () => {
+test("the snapshot has the next transition time, except while waiting for writes or paused", () => {
   const room = createClass();
   const goesOnMs = (savedBy: Progress["savedBy"] = {}) => {
     const progress = { leader: "mumbai" as SiteId, isReady: true, savedBy };
@@ -129,7 +129,7 @@ test("pages are told when the act goes on by itself, and not while it waits for 
   expect(goesOnMs(enough)).toBeNull();
 });
 
-test("a class that does not vote is not waited for longer than the act allows", () => {
+test("a write gate times out if nobody votes", () => {
   const room = createClass();
   room.send({ type: "next", atMs: 0, here });
   room.send({ type: "next", atMs: 10_000, here });
@@ -138,7 +138,7 @@ test("a class that does not vote is not waited for longer than the act allows", 
   expect(room.tick(25_000)).toHaveLength(1);
 });
 
-test("nothing breaks before the cities are at work, and the time that they took is not the class's", () => {
+test("faults wait until the pod is ready, and start-up time does not count", () => {
   const [first, ...others] = lesson.acts.map((act) => ({ ...act, break: act.break.slice(1) }));
   const gated = read({ ...lesson, acts: [first, ...others] });
   const room = createClass(gated);
@@ -153,7 +153,7 @@ test("nothing breaks before the cities are at work, and the time that they took 
   expect(look(44_000, true)).toEqual([mumbai({ do: "crash", site: "mumbai", disk: "kept" })]);
 });
 
-test("Next is one step on, each time, and what was to be broken is broken at once", () => {
+test("each Next advances one step and triggers the pending fault", () => {
   const room = createClass();
   const done: string[] = [];
   for (const [i, step] of ["predict", "break", "see", "explain", "predict"].entries()) {
@@ -166,7 +166,7 @@ test("Next is one step on, each time, and what was to be broken is broken at onc
   expect(done).toEqual(["partition", "crash"]);
 });
 
-test("a teacher who does not want to wait hurries one line of a break, and not the time between two", () => {
+test("skipping ahead triggers one fault early but keeps the delay before the next", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "see" });
   expect(room.tick(100)).toEqual([mumbai({ do: "partition", groups: [["mumbai"]] })]);
@@ -176,7 +176,7 @@ test("a teacher who does not want to wait hurries one line of a break, and not t
   expect(teacherPicture(lesson, room.state()).say).toBe("See.");
 });
 
-test("a Next that comes as the step changes by itself does not skip what follows", () => {
+test("Next is ignored just after an automatic transition", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "one-server", step: "break" });
   room.tick(100);
@@ -186,7 +186,7 @@ test("a Next that comes as the step changes by itself does not skip what follows
   expect(room.step()).toBe("explain");
 });
 
-test("a Next that comes as something breaks by itself was pressed for that, and does not end the break", () => {
+test("Next is ignored just after a scripted fault", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "break" });
   expect(room.tick(1000)).toHaveLength(1);
@@ -196,7 +196,7 @@ test("a Next that comes as something breaks by itself was pressed for that, and 
   expect(room.step()).toBe("see");
 });
 
-test("Back asks the question again; from there it shows the act before", () => {
+test("Back returns to the prediction, then to the previous act's result", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "one-server", step: "see" });
   expect(room.send({ type: "back", atMs: 1000, here })).toMatchObject([{ do: "form", round: 2 }]);
@@ -208,7 +208,7 @@ test("Back asks the question again; from there it shows the act before", () => {
   expect(room.state().run).toBeNull();
 });
 
-test("while the teacher's clock stands still nothing happens by itself, and no time is lost", () => {
+test("pausing suspends automatic steps and preserves the remaining time", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "one-server", step: "break" });
   room.tick(100);
@@ -219,7 +219,7 @@ test("while the teacher's clock stands still nothing happens by itself, and no t
   expect(room.tick(410_100)).toEqual([{ do: "heal" }]);
 });
 
-test("the answers of a class are counted for the teacher, and told once the truth is known", () => {
+test("prediction counts are visible only to the teacher until the result", () => {
   const room = createClass();
   const answer = (seat: string, index: number) => room.send({ type: "answer", seat: seat as SeatId, index });
   const told = () => lessonPicture(lesson, room.state(), { podBeganMs: 0, progress: null }).acts[0];
@@ -246,11 +246,11 @@ test("the answers of a class are counted for the teacher, and told once the trut
   room.tick(6100);
   room.send({ type: "next", atMs: 9000, here });
   expect(told()).toMatchObject({ expected: [1, 2, 0], result: { lostWrites: 80 } });
-  // Nobody is told why the true answer would be wrong.
+  // The correct answer's whyNot text is blanked.
   expect(told()?.whyNot).toEqual(["Not copied.", "", "Copied before."]);
 });
 
-test("where another answer came true than its author expected, no reason is told: they explain another run", () => {
+test("wrong-answer explanations are omitted after an unexpected outcome", () => {
   const [act] = lesson.acts;
   const whyNot = ["The last ones were not copied.", "", "What was copied is there."];
   const own = {
@@ -271,7 +271,7 @@ test("where another answer came true than its author expected, no reason is told
   expect(told(0)?.whyNot).toBeUndefined();
 });
 
-test("what the teacher says is true when it is said: nothing has broken before the first thing breaks", () => {
+test("the teacher's break script appears only after the first fault", () => {
   const room = createClass();
   const says = () => teacherPicture(lesson, room.state());
   room.send({ type: "next", atMs: 0, here });
@@ -285,7 +285,7 @@ test("what the teacher says is true when it is said: nothing has broken before t
   expect(says()).toMatchObject({ say: "Break.", next: "Crash the primary" });
 });
 
-test("what an earlier round measured does not stand under an act that is played again", () => {
+test("the previous result is hidden while an act is replayed", () => {
   const room = createClass();
   const told = () => lessonPicture(lesson, room.state(), { podBeganMs: 0, progress: null }).acts[0]?.result;
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "see" });
@@ -296,13 +296,13 @@ test("what an earlier round measured does not stand under an act that is played 
   expect(told()).toBeNull();
   room.send({ type: "measured", act: "leader-dies", round: 2, result: { ...result, lostWrites: 0 } });
   expect(told()).toBeNull();
-  // From the question of the next act a teacher goes back to that result, not to play it again.
+  // Going back from the next act reviews the result rather than replaying the act.
   room.send({ type: "act", atMs: 6000, here, id: "one-server", step: "predict" });
   room.send({ type: "back", atMs: 7000, here });
   expect(told()).toEqual(result);
 });
 
-test("an act that too few could play is refused in words, and the class stays where it is", () => {
+test("an act with too few cities is rejected and leaves the state unchanged", () => {
   const room = createClass();
   expect(room.send({ type: "next", atMs: 0, here: here.slice(0, 1) })).toMatch(
     /needs 2 cities, and 1 is here/,
@@ -310,7 +310,7 @@ test("an act that too few could play is refused in words, and the class stays wh
   expect(room.state()).toBe(lobby);
 });
 
-test("the events alone bring a lesson back after a restart, and idle ticks need not be kept", () => {
+test("replaying the stored events restores the state without idle ticks", () => {
   const room = createClass();
   room.send({ type: "next", atMs: 0, here });
   for (let atMs = 0; atMs < 30_000; atMs += 250) room.tick(atMs);
@@ -322,7 +322,7 @@ test("the events alone bring a lesson back after a restart, and idle ticks need 
   expect(foldLesson(lesson, stored)).toEqual(room.state());
 });
 
-test("every page can be told where a class is, at every step", () => {
+test("lesson and teacher snapshots match their schemas at every step", () => {
   const room = createClass();
   const progress: Progress = { leader: "mumbai" as SiteId, isReady: true, savedBy: { mumbai: 8 } };
   for (let i = 0; i < 12; i += 1) {
@@ -343,7 +343,7 @@ test("every page can be told where a class is, at every step", () => {
   });
 });
 
-test("a class of two is not asked for a third city: it is told when the act goes on by itself", () => {
+test("a class too small for a write gate sees its timeout instead", () => {
   const room = createClass();
   for (const atMs of [0, 5000]) room.send({ type: "next", atMs, here: here.slice(0, 2) });
   room.tick(5100);

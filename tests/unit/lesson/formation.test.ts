@@ -8,7 +8,7 @@ import { cities } from "../../../lib/scenario/cities";
 import { impossibleCombination, unfitFor } from "../../../lib/scenario/combinations";
 import { presets } from "../../../lib/scenario/presets/all";
 
-/** A class of so many students, none of whom has done anything yet. */
+/** A class in which nobody has held data or been primary yet. */
 function classOf(students: number): readonly CityHere[] {
   return cities
     .slice(0, students)
@@ -24,7 +24,7 @@ function formed(cluster: ActCluster, here: readonly CityHere[], wanted?: number)
 const sizes = Array.from({ length: 40 }, (_, i) => i + 1);
 
 test.each(presets.map(({ name }) => name))(
-  "a class of 1 to 40 makes a %s that works, or is told how many are missing",
+  "%s forms a valid cluster or reports its minimum size, for 1 to 40 students",
   (preset) => {
     let formedOnce = false;
     for (const students of sizes) {
@@ -46,7 +46,7 @@ test.each(presets.map(({ name }) => name))(
   },
 );
 
-test("what a system cannot be it is not: one server, a pair, everybody", () => {
+test("the preset caps the cluster at one site, a pair or the whole class", () => {
   const sitesOf = (cluster: ActCluster) => formed(cluster, classOf(12)).sites.length;
   expect(sitesOf({ preset: "single" })).toBe(1);
   expect(sitesOf({ preset: "keepalived-pair" })).toBe(2);
@@ -54,7 +54,7 @@ test("what a system cannot be it is not: one server, a pair, everybody", () => {
   expect(sitesOf({ preset: "postgres-async" })).toBe(12);
 });
 
-test("Cassandra spreads three copies over a whole class, and its data centres are halves of the map", () => {
+test("Cassandra keeps N = 3 for a whole class, and splits its data centres by latitude", () => {
   expect(formed({ preset: "cassandra-one" }, classOf(12))).toMatchObject({ cluster: { quorum: { n: 3 } } });
   const { sites } = formed({ preset: "cassandra-local-quorum" }, classOf(10));
   const latitude = (site: string) =>
@@ -67,7 +67,7 @@ test("Cassandra spreads three copies over a whole class, and its data centres ar
   expect(Math.min(...north)).toBeGreaterThan(Math.max(...south));
 });
 
-test("monitors run far from each other on the map, whoever sat down first", () => {
+test("monitors are spread across the map regardless of join order", () => {
   const neighbours = ["mumbai", "pune", "delhi", "london", "lima", "sydney"];
   const here = classOf(cities.length).filter(({ site }) => neighbours.includes(site));
   const inOrder = neighbours.flatMap((site) => here.filter((city) => city.site === site));
@@ -77,7 +77,7 @@ test("monitors run far from each other on the map, whoever sat down first", () =
   expect(watching.filter((site) => ["mumbai", "pune", "delhi"].includes(site))).toHaveLength(1);
 });
 
-test("sizes in words follow the number of cities that take part", () => {
+test("majority and all resolve against the number of sites", () => {
   const quorum = { n: "all", r: "majority", w: "majority" } as const;
   expect(formed({ mode: "quorum", quorum }, classOf(7)).cluster.quorum).toMatchObject({ n: 7, r: 4, w: 4 });
   expect(formed({ mode: "quorum", quorum }, classOf(9), 5).cluster.quorum).toMatchObject({
@@ -89,7 +89,7 @@ test("sizes in words follow the number of cities that take part", () => {
   expect(formed(everybody, classOf(6)).cluster.sync.count).toBe(5);
 });
 
-test("with etcd five cities vote and the others learn from them; an act may want other voters", () => {
+test("etcd has five voters plus learners unless the act sets the size", () => {
   const votersIn = (students: number, wanted?: number) => {
     const { cluster, sites, customers } = formed({ preset: "etcd-raft" }, classOf(students), wanted);
     expect(customers).toEqual([]);
@@ -102,14 +102,14 @@ test("with etcd five cities vote and the others learn from them; an act may want
   expect(votersIn(4), "an even number buys nothing").toHaveLength(3);
 });
 
-test("whoever has learned votes next", () => {
+test("learners become voters in the next act", () => {
   const here = classOf(8).map((city, i) => ({ ...city, held: i < 5 ? 1 : 0 }));
   const { sites, cluster } = formed({ preset: "etcd-raft" }, here);
   const voters = votersOf({ members: [...sites], cluster });
   expect(voters).toEqual(expect.arrayContaining(here.slice(5).map(({ site }) => site)));
 });
 
-test("an act for four cities has four; the others are customers of the nearest of them", () => {
+test("cities beyond the act's size are clients of the nearest site", () => {
   const { sites, customers } = formed({ preset: "postgres-async" }, classOf(11), 4);
   expect(sites).toEqual(["mumbai", "frankfurt", "virginia", "tokyo"]);
   expect(customers).toContainEqual({ site: "osaka", servedBy: "tokyo" });
@@ -117,7 +117,7 @@ test("an act for four cities has four; the others are customers of the nearest o
   expect(customers).toContainEqual({ site: "lima", servedBy: "virginia" });
 });
 
-test("whoever has waited takes part next, and bots stand behind students", () => {
+test("prefers students who have not held data, and chooses bots last", () => {
   const [mumbai, frankfurt, virginia] = classOf(3);
   const here = [
     { ...must(mumbai, "three cities"), held: 1, led: 1 },
@@ -128,7 +128,7 @@ test("whoever has waited takes part next, and bots stand behind students", () =>
   expect(formed({ preset: "postgres-async" }, here).sites).toEqual(["virginia", "mumbai", "frankfurt"]);
 });
 
-test("an act that two cannot play says so, and how many more it takes", () => {
+test("reports how many cities an act needs when too few are present", () => {
   const formation = formationOf({ cluster: { preset: "etcd-raft" }, cities: undefined }, classOf(2));
   expect(formation).toEqual({
     ok: false,

@@ -2,7 +2,7 @@ import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { outages } from "../../../lib/lesson/outages/all";
 
-test("a file in the folder is an outage on the page, the latest first", () => {
+test("every outage file is listed, newest first", () => {
   const files = readdirSync("lib/lesson/outages").map((name) => name.replace(".ts", ""));
   const ids = outages.map(({ id }) => id);
   expect([...ids].sort()).toEqual(files.filter((name) => !["all", "outage"].includes(name)).sort());
@@ -11,7 +11,7 @@ test("a file in the folder is an outage on the page, the latest first", () => {
 });
 
 test.each(outages.map((outage) => [outage.id, outage] as const))(
-  "%s says little, asks before the run tells, and names a source for every fact",
+  "%s has short, sourced facts and asks its question before the run ends",
   (_, { facts, cameTo, question, incident, cure, simplified, clock }) => {
     for (const { says, source } of [...facts, cameTo]) {
       expect(says.length, says).toBeLessThanOrEqual(115);

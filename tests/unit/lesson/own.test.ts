@@ -12,7 +12,7 @@ const fresh = (): LessonInput => ({
   acts: [plainLesson({ name: "x", minutes: 1, acts: [newAct] }).acts[0] as LessonInput["acts"][number]],
 });
 
-test.each(bundledLessons.map(({ id }) => id))("%s, saved as a file and opened again, is the same", (id) => {
+test.each(bundledLessons.map(({ id }) => id))("%s round-trips through a lesson file", (id) => {
   const lesson = lessonNamed(id);
   if (lesson === null) throw new Error(id);
   const text = fileOf(lesson);
@@ -20,7 +20,7 @@ test.each(bundledLessons.map(({ id }) => id))("%s, saved as a file and opened ag
   expect(text).not.toContain("oneWay: false");
 });
 
-test("a lesson with mistakes opens all the same, and names each place", () => {
+test("an invalid lesson is repaired, and each problem's path is reported", () => {
   const draft = {
     ...fresh(),
     name: "x".repeat(101),
@@ -48,12 +48,12 @@ test("a lesson with mistakes opens all the same, and names each place", () => {
   ]);
   expect(lesson.name).toBe("x".repeat(100));
   expect(lesson.acts).toHaveLength(3);
-  // Her own question stays; only the bound that was missing is made up.
+  // The author's question is preserved. Only the missing bound is added.
   expect(lesson.acts[0]?.predict).toMatchObject({ answers: ["a", "b"], truth: { upTo: [0, 1] } });
   expect(lessonOf(lesson).ok).toBe(true);
 });
 
-test("of a list that is too long or too short, what its author wrote stays", () => {
+test("repairing a list's length preserves the author's items", () => {
   const [act] = fresh().acts;
   const predict = { ask: "?", answers: ["Tea"], truth: { metric: "lostShare", upTo: [0] } };
   const acts = Array.from({ length: 32 }, (_, i) => ({ ...act, id: `a${i}`, ...(i === 0 && { predict }) }));
@@ -64,7 +64,7 @@ test("of a list that is too long or too short, what its author wrote stays", () 
   expect(mended.value.lesson.acts[0]?.predict?.answers[0]).toBe("Tea");
 });
 
-test("no lesson, and one of a later version, are refused with a sentence; one without a number opens", () => {
+test("rejects other files and newer versions, and accepts an unversioned lesson", () => {
   const later = mendedLesson({ ...fresh(), version: 2 });
   expect(later.ok ? "" : later.error).toBe("This lesson was made with a newer version of Faultline.");
   expect(mendedLesson({ ...fresh(), version: 1 }).ok).toBe(true);

@@ -12,14 +12,14 @@ function placesIn(count: number, options: Partial<Parameters<typeof placesOf>[1]
   return placesOf(sitesOf(count), { ...defaults, ...options });
 }
 
-test("a class is split where a line could be drawn across the map, and even classes into halves", () => {
+test("splits a class along a line on the map, in half if its size is even", () => {
   const { $few, $many } = placesIn(7);
   expect($few).toEqual(["sydney", "lagos", "mumbai"]);
   expect($many).toEqual(["frankfurt", "virginia", "tokyo", "london"]);
   expect(placesIn(12).$few).toHaveLength(6);
 });
 
-test("an act says on which side the leader is, in a class of any size", () => {
+test("puts the primary on the requested side for any class size", () => {
   for (const size of [3, 4, 5, 6, 7, 11, 12, 40]) {
     for (const { site } of sitesOf(Math.min(size, 12))) {
       expect(placesIn(size, { leader: site, leaderIn: "few" }).$few).toContain(site);
@@ -30,7 +30,7 @@ test("an act says on which side the leader is, in a class of any size", () => {
   }
 });
 
-test("monitors that could choose another leader are on the side that has none", () => {
+test("puts a majority of monitors on the side without the primary", () => {
   const redis = resolveCluster({ preset: "redis-sentinel" });
   if (!redis.ok) throw new Error(redis.error.expected);
   for (let size = 3; size <= 12; size += 1) {
@@ -41,7 +41,7 @@ test("monitors that could choose another leader are on the side that has none", 
   }
 });
 
-test("where some only learn, the votes are split in two, and whoever falls with the leader had one", () => {
+test("with learners, splits by voters and picks a voter at random", () => {
   const etcd = resolveCluster({ preset: "etcd-raft", raft: { voters: 5 } });
   if (!etcd.ok) throw new Error(etcd.error.expected);
   for (const { site: leader } of sitesOf(5)) {
@@ -56,7 +56,7 @@ test("where some only learn, the votes are split in two, and whoever falls with 
   }
 });
 
-test("the smaller side is the smaller one in the room too, wherever those who vote happen to lie", () => {
+test("the minority side has at most half of all sites, wherever the voters are", () => {
   const etcd = resolveCluster({ preset: "etcd-raft", raft: { voters: 5 } });
   if (!etcd.ok) throw new Error(etcd.error.expected);
   for (const size of [6, 7, 15, 24, 40]) {
@@ -73,7 +73,7 @@ test("the smaller side is the smaller one in the room too, wherever those who vo
   }
 });
 
-test("a few students among ten bots find each other on both sides", () => {
+test("puts students on both sides of a class of mostly bots", () => {
   const played = "virginia tokyo lagos sydney lima cape-town jakarta honolulu oregon sao-paulo".split(" ");
   for (const students of [2, 3, 4, 5]) {
     const taken = sitesOf(students).map(({ site }) => site);
@@ -85,7 +85,7 @@ test("a few students among ten bots find each other on both sides", () => {
   }
 });
 
-test("three students among bots are parted by a level line, which passes a few cities for it", () => {
+test("shifts a horizontal line to separate three students among bots", () => {
   const played = "tokyo lagos sydney lima cape-town jakarta honolulu oregon sao-paulo nairobi".split(" ");
   const bots = sitesOf(cities.length).filter(({ site }) => played.includes(site));
   const sites = [...sitesOf(3), ...bots.map((site) => ({ ...site, isBot: true }))];
@@ -93,7 +93,7 @@ test("three students among bots are parted by a level line, which passes a few c
   expect($few).toEqual(["frankfurt", "oregon", "virginia", "tokyo", "honolulu"]);
 });
 
-test("one line of an act is done to every city that it is about", () => {
+test("expands a step into one verb per site or link", () => {
   const places = placesIn(3, { leader: "mumbai" as SiteId });
   const said = (verb: object) => performed({ afterMs: 0, ...verb } as BreakVerb, places);
   expect(said({ do: "partition", groups: [["$leader"]] })).toEqual([
@@ -109,7 +109,7 @@ test("one line of an act is done to every city that it is about", () => {
   expect(said({ do: "heal" })).toEqual([{ do: "heal" }]);
 });
 
-test("a place that nobody is at leaves nothing to do", () => {
+test("an empty placeholder expands to no verbs", () => {
   const places = placesIn(1);
   const split = { afterMs: 0, do: "partition", groups: [["$few"]] } as unknown as BreakVerb;
   expect(performed(split, places)).toEqual([]);

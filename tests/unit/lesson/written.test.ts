@@ -19,7 +19,7 @@ const tried = (seat: string, code: string, wrong: number, made: number): LessonE
   tried: { code, wrong, made },
 });
 
-/** A class at work: the state after these events, as they are stored and read again. */
+/** The state after these events, round-tripped through JSON as in storage. */
 function after(...events: readonly LessonEvent[]) {
   const state = foldLesson(
     lesson,
@@ -35,7 +35,7 @@ const class4 = [
   tried("cleo12345678", "return all;", 0, 2),
 ];
 
-test("functions that do the same are one, the most common runs unless the teacher chooses another", () => {
+test("groups equivalent functions and runs the most common unless the teacher chooses another", () => {
   const { functions } = after(begin(writing), ...class4);
   expect(functions).toEqual([
     { code: "return all;", wrong: 0, cities: 2, isChosen: true },
@@ -46,13 +46,13 @@ test("functions that do the same are one, the most common runs unless the teache
   const choose: LessonEvent = { type: "choose", atMs: 9000, here, code: "return b;" };
   const chosen = after(begin(writing), ...class4, choose, live);
   expect(chosen.runs).toBe("return b;");
-  // Another choice while it runs begins the act anew, with the other one in every city.
+  // Choosing during the act restarts it with the new function.
   const again = after(begin(writing), ...class4, live, choose);
   expect(again.runs).toBe("return b;");
   expect(again.state.rounds).toBe(3);
 });
 
-test("nothing that a student wrote is in any act but the one that runs it; a class without one sees the right one", () => {
+test("a student's function runs only in its designated act, with the model answer as fallback", () => {
   for (const act of ["the-shop-merges", "one-seat"])
     expect(after(begin(writing), ...class4, begin(act)).runs).toBeUndefined();
   const right = exercises.find(({ id }) => id === "cart")?.answers[0]?.code;
@@ -60,7 +60,7 @@ test("nothing that a student wrote is in any act but the one that runs it; a cla
   expect(conduct(lesson, lobby, { type: "choose", atMs: 0, here, code: "x" }).ok).toBe(false);
 });
 
-test("whoever has had a function that holds keeps it, and only the act under way takes one", () => {
+test("a failing attempt never replaces a passing one, and only the current act accepts attempts", () => {
   const worse = tried("bert12345678", "return a;", 150, 3);
   const { state } = after(
     begin(writing),
@@ -74,12 +74,12 @@ test("whoever has had a function that holds keeps it, and only the act under way
   ]);
 });
 
-test("Next leads from writing to what it takes, as nothing is broken there", () => {
+test("Next skips the break step in a merge exercise", () => {
   const { state } = after(begin(writing), { type: "next", atMs: 60_000, here });
   expect(state.run?.step).toBe("explain");
 });
 
-test("a lesson file says for which exercise a class writes, and where its functions can run", () => {
+test("validates the exercise id and the act that runs its functions", () => {
   const [shop, write, live] = lesson.acts;
   const problemOf = (acts: readonly object[]) => {
     const read = lessonOf({ name: "One of my own", minutes: 20, acts });
