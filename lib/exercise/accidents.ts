@@ -3,7 +3,7 @@ import type { SiteId } from "../protocol/ids";
 import type { Verb } from "../protocol/verb";
 import { cityOf, listOf } from "../protocol/words";
 
-/** Somebody in a city looks at the key and writes. */
+/** A client reads the key at a site and then writes it. `luck` holds two random numbers in [0, 1). */
 export type Move = {
   readonly kind: "move";
   readonly atMs: number;
@@ -36,7 +36,7 @@ type Stutter = {
   readonly to: SiteId;
 };
 export type Item = Move | Cut | Crash | Clock | Stutter;
-/** What happens to a few cities: the same for every function that is tried on it. */
+/** A schedule of writes and faults. It is independent of the merge function under test. */
 export type Story = {
   readonly seed: number;
   readonly sites: readonly SiteId[];
@@ -48,13 +48,16 @@ export const storyMs = 11_000;
 const cities = ["lagos", "tokyo", "lima", "mumbai"].map((city) => city as SiteId);
 const skewsMs = [-3_600_000, -60_000, -5_000, 5_000, 60_000, 3_600_000];
 
-/** One or two cuts of three or four cities, on whose sides everybody writes; and crashes, wrong clocks, messages twice. */
+/**
+ * Generates a test case: three or four sites, one or two partitions with writes on every side, clock skew, and
+ * possibly a crash and a flaky link.
+ */
 export function storyOf(seed: number): Story {
   const random = randomStream(seed, "accident");
   const sites = cities.slice(0, 3 + random.below(2));
   const firstMs = 2_000 + random.below(1_000);
   const healedMs = firstMs + 2_000 + random.below(2_500);
-  // The second begins where the first ends, with other sides, or later, or there is none.
+  // The second partition follows at once (50%), follows after a gap (30%) or is omitted.
   const again = random.below(10);
   const nextMs = again < 5 ? healedMs + 1 : healedMs + 500 + random.below(500);
   const lastMs = Math.min(storyMs - 300, nextMs + 1_500 + random.below(2_500));
@@ -80,7 +83,7 @@ export function storyOf(seed: number): Story {
   };
 }
 
-/** Two people never write in the same moment: each sees what came before, or a cut is why not. */
+/** Write times, 60 ms apart. A slot is used at most once, so no two writes are simultaneous. */
 function slots(fromMs: number, toMs: number): readonly number[] {
   const [first, last] = [Math.ceil(fromMs / 60), Math.floor((toMs - 1) / 60)];
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, n) => (first + n) * 60);
@@ -114,7 +117,7 @@ function troubles(random: Random, sites: readonly SiteId[]): readonly Item[] {
 const calm = { duplicatePct: 0, reorderPct: 0, lossPct: 0 };
 const wild = { duplicatePct: 50, reorderPct: 30, lossPct: 10 };
 
-/** What an accident does to the world, and what ends it; `atMs` is when. */
+/** The timed verbs that inject a fault and repair it. */
 export function verbsOf(item: Item): readonly (Verb & { readonly atMs: number })[] {
   switch (item.kind) {
     case "move":
@@ -143,7 +146,7 @@ export function verbsOf(item: Item): readonly (Verb & { readonly atMs: number })
   }
 }
 
-/** An accident in words, by the time at which each sentence belongs into the story. */
+/** Timestamped sentences that describe a fault. */
 export function wordsOf(item: Item): readonly { readonly atMs: number; readonly text: string }[] {
   switch (item.kind) {
     case "move":
@@ -171,7 +174,7 @@ export function wordsOf(item: Item): readonly { readonly atMs: number; readonly 
   }
 }
 
-/** Two cities part; of more it is said who can still hear whom. */
+/** Names the sides of a partition, as the tail of a sentence. */
 function sidesIn(groups: readonly (readonly SiteId[])[]): string {
   const sides = groups.filter((group) => group.length > 0).map((group) => group.map(cityOf));
   if (sides.length === 2 && sides.every((side) => side.length === 1))

@@ -1,7 +1,7 @@
 import type { ClusterPatch } from "../protocol/cluster";
 import { key } from "./people";
 
-/** The cluster of an exercise: everybody writes everywhere, and this function merges. */
+/** An active-active cluster that resolves conflicts on the exercise's key with the given merge function. */
 export const clusterWith = (code: string): ClusterPatch => ({
   ...{ mode: "active-active", merge: "app", causal: true },
   app: { rules: [{ key, rule: "code", code }] },

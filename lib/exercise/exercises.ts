@@ -1,22 +1,22 @@
 import type { ClusterPatch } from "../protocol/cluster";
 import data from "./exercises.json" with { type: "json" };
 
-/** A merge to be written: the task, a first try, and the functions from which a phone chooses. */
+/** An exercise in which the student writes a merge function. */
 export type Exercise = {
   readonly id: string;
   readonly title: string;
   /** The standard name of what the exercise teaches. */
   readonly concept: string;
   readonly task: string;
-  /** The function that stands in the editor at first. */
+  /** The starter code in the editor. */
   readonly start: string;
-  /** Four to choose from where nobody can type; the first is right, unless no function is. */
+  /** Four multiple-choice functions, for phones. The first is correct, unless the exercise has no solution. */
   readonly answers: readonly { readonly name: string; readonly code: string }[];
-  /** Where no merge keeps the promise: what does, and it has its price. */
+  /** For exercises that no merge function can solve: a configuration that does preserve the invariant. */
   readonly cure: { readonly name: string; readonly how: string; readonly cluster: ClusterPatch } | null;
-  /** What one knows afterwards, and the word that engineers have for it. */
+  /** The takeaway and its standard term. */
   readonly principle: { readonly text: string; readonly called: string; readonly name: string };
 };
 
-/** In the order in which they teach: each needs what the ones before it have shown. */
+/** In teaching order: each builds on the previous ones. */
 export const exercises = data as readonly Exercise[];

@@ -3,30 +3,30 @@ import type { SiteId } from "../protocol/ids";
 import type { WriteOperation } from "../protocol/operation";
 import { cityOf, listOf } from "../protocol/words";
 
-/** Where somebody stands who is about to write: `clock` is the city's own, in seconds, and may be wrong. */
+/** What a client knows when it writes. `clock` is the site's local time in seconds, which may be skewed. */
 export type Moment = {
   readonly city: SiteId;
-  /** How many others have moved before, in the whole story. */
+  /** The number of earlier client turns in the test case. */
   readonly n: number;
   readonly luck: readonly [number, number];
   readonly clock: number;
-  /** Every write before this one: a person may remember only what they carry along, such as their phone's count. */
+  /** All earlier writes. Use them only for state that a real client would hold, such as its own sequence number. */
   readonly made: readonly WriteOperation[];
 };
 export type Deed = { readonly city: SiteId; readonly op: WriteOperation };
-/** A story that is over: what the key shows, and every write that is not lost with a crashed city. */
+/** The key's final value, and every write that was not lost in a crash. */
 export type Ending = { readonly end: Json; readonly deeds: readonly Deed[] };
 
-/** What people do with the one key of an exercise, and what must hold in the end. */
+/** How clients use an exercise's key, and the invariant that the final value must satisfy. */
 export type People = {
-  /** How the key begins, in words and as writes. */
+  /** Describes the initial value, which the `start` writes create. */
   readonly begins: string;
   readonly start: readonly WriteOperation[];
-  /** What somebody writes who sees this value; null is nothing. */
+  /** The write that a client makes after reading this value, or null for none. */
   readonly move: (shown: Json, moment: Moment) => WriteOperation | null;
-  /** A write as a clause without its city. */
+  /** Describes a write as a verb phrase, such as "sells a cake". */
   readonly does: (op: WriteOperation) => string;
-  /** What went wrong, in one sentence; null where nothing did. */
+  /** Describes the invariant violation, or returns null if there is none. */
   readonly wrong: (ending: Ending) => string | null;
 };
 
@@ -55,12 +55,12 @@ const fieldsIn = (value: Json | undefined): Fields =>
   value !== null && typeof value === "object" && !Array.isArray(value) ? (value as Fields) : {};
 const nth = (words: string, n: number) => words.split(" ").at(n % words.split(" ").length) ?? "";
 const pick = <T>(list: readonly T[], luck: number) => list[Math.floor(luck * list.length)] as T;
-/** The value that a write brings: an element, a field's or a whole one. */
+/** The element, field value or whole value that a write carries. */
 const brought = (op: WriteOperation): Json => ("value" in op ? op.value : null);
 const fieldOf = (op: WriteOperation) => (op.f === "patch" ? op.field : "");
 const numberIn = (value: Json | undefined) => (typeof value === "number" ? value : 0);
 
-/** Reports the first value that neither the initial writes nor a client's brought. */
+/** Reports the first value that was never written, initially or by a client. */
 function invented(values: readonly Json[], { start }: People, deeds: readonly Deed[]): string | null {
   const written = new Set([...start, ...deeds.map(({ op }) => op)].flatMap(partsOf).map(canonicalJson));
   const extra = values.map(canonicalJson).find((value) => !written.has(value));
@@ -247,7 +247,7 @@ const vote: People = {
 const seat: People = {
   begins: "One seat is free.",
   start: [{ f: "put", key, value: "free" }],
-  // It is sold only if it is still free when the write is made.
+  // Compare-and-set sells the seat only if it is still free when the write is applied.
   move: (shown, { city }) => (shown === "free" ? { f: "cas", key, from: "free", to: city } : null),
   does: () => "says “the seat is yours”",
   wrong({ end, deeds }) {
@@ -268,6 +268,7 @@ const stock: People = {
     deeds.length <= 2 ? null : `${deeds.length} cakes were sold, but there were only 2.`,
 };
 
+/** Workloads by exercise id. */
 export const people: Readonly<Record<string, People>> = {
   trip,
   parcel,
