@@ -1,10 +1,10 @@
 import { hasMergeCalls, provideMergeCalls } from "../merge/rules/merge-function";
 import { type AppRule, isFunction } from "../protocol/cluster";
 
-/** Set where a page is one file: the sandbox would be in there once for each Worker, and is larger than all the rest. */
+/** Set for single-file builds, where each Worker would embed its own sandbox, larger than the rest of the page. */
 declare const FAULTLINE_WITHOUT_SANDBOX: true | undefined;
 
-/** Whoever runs a cluster waits for this first: its functions cannot be called before, and most clusters have none. */
+/** Loads the sandbox if any rule needs it, which most clusters do not. Await this before running a cluster. */
 export async function openForRules(rules: readonly AppRule[] = []): Promise<void> {
   if (rules.some(isFunction)) await openMergeCalls();
 }

@@ -13,7 +13,7 @@ export const limits = {
   /** With less fuel left, the script is interrupted at its next step: an interrupt has a line number, a trap has none. */
   fuelReserve: 2_000_000,
   resultChars: 16 * 1024,
-  /** Levels of a value, and of brackets in a program: reading and writing them costs the browser's own stack. */
+  /** Maximum nesting of values and of source brackets, since processing them uses the browser's own stack. */
   depth: 32,
   brackets: 100,
   outputLines: 50,

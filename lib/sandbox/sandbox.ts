@@ -9,9 +9,8 @@ import { realmSource } from "./realm";
 import { bracketDepth, fileName, unwrapped, withoutExports, wrapped } from "./source";
 
 /**
- * Runs programs that somebody typed: text that defines `merge`, called with plain values. Inside is no clock, no
- * randomness, no network and no page, and nothing outlives a call, so the same arguments give the same result, or the
- * same fault, in every browser and on every machine.
+ * Runs user-written source that defines `merge`. The code has no access to a clock, randomness, the network or the
+ * DOM, and no state survives a call, so the same arguments give the same result or error on every machine.
  */
 export type Sandbox = { readonly call: CallMerge };
 
@@ -26,7 +25,7 @@ type Compiled = {
   readonly script: string;
   readonly call: QuickJSHandle;
   readonly snapshot: Snapshot;
-  /** By the arguments, both as JSON text. */
+  /** Cached results by arguments, both as JSON text. */
   readonly outcomes: Map<string, Outcome<string>>;
 };
 type Realm = Machine & {
@@ -37,7 +36,7 @@ type Realm = Machine & {
   readonly printed: string[];
 };
 
-/** Opens a sandbox: a QuickJS of its own in WebAssembly. */
+/** Starts a dedicated QuickJS instance in WebAssembly. */
 export async function openSandbox(): Promise<Sandbox> {
   const realm = createRealm(await startMachine());
   const programs = new Map<string, Outcome<Compiled>>();

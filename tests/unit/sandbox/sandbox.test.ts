@@ -26,14 +26,14 @@ test("a function gets plain values and returns one", () => {
   expect(result("const merge = (a, b) => Math.max(a, b);", 1, 2, 0)).toEqual({ ok: true, value: 2 });
 });
 
-test("nothing outlives a call, whatever it changed", () => {
+test("no state survives a call", () => {
   const counting =
     "let calls = 0;\nfunction merge() { globalThis.n = (globalThis.n ?? 0) + 1; Array.prototype.x = n; return [++calls, n]; }";
   for (let n = 0; n < 3; n += 1) expect(result(counting)).toEqual({ ok: true, value: [1, 1] });
   expect(result(merge("return [].x ?? null;"))).toEqual({ ok: true, value: null });
 });
 
-test("inside is no clock, no chance, no way out and no second program", () => {
+test("clocks, randomness, I/O and dynamic code are unavailable", () => {
   const names = ["Date", "Math.random", "setTimeout", "fetch", "Promise", "eval", "Function", "performance"];
   for (const name of names)
     expect(result(merge(`return typeof ${name};`))).toEqual({ ok: true, value: "undefined" });
@@ -61,14 +61,14 @@ test.each([
   ["return () => 1;", "it returns nothing", null],
   ["throw 'no';", 'it threw "no"', null],
   [`return ${"[".repeat(200)}${"]".repeat(200)};`, "it is nested too deeply", null],
-] as const)("%s is told in words", (body, words, line) => {
+] as const)("%s gives a readable error", (body, words, line) => {
   const fault = why(merge(body));
   expect(fault).toMatchObject({ why: words });
   if (line !== null) expect(fault).toMatchObject({ line });
   expect(result(merge("return a;"), 1)).toEqual({ ok: true, value: 1 });
 });
 
-test("a mistake in the text is told with its line", () => {
+test("reports a syntax error's line, and a missing merge function", () => {
   expect(why("function merge(a, b) {\n  return a +;\n}")).toMatchObject({ line: 2 });
   expect(why("function mrege(a, b) {}")).toEqual({
     why: "there is no function called merge",
@@ -76,7 +76,7 @@ test("a mistake in the text is told with its line", () => {
   });
 });
 
-test("the work that is allowed ends at the same step, whatever ran before", () => {
+test("the step limit is independent of earlier calls", () => {
   const counting = (turns: number) => merge(`let n = 0; while (n < ${turns}) n += 1; return n;`);
   let [enough, tooMany] = [500_000, 1_500_000];
   while (tooMany - enough > 1) {
