@@ -2,23 +2,23 @@ import type { Store } from "./view-model";
 
 /** A store whose value is rebuilt only after `touch`, and at most 20 times a second. */
 export type PacedStore<T> = Store<T> & {
-  /** Something the value is made of may have changed. */
+  /** Marks the value as possibly out of date. */
   readonly touch: () => void;
-  /** The value with every `touch` so far in it; news is published now. */
+  /** Runs any pending rebuild and returns the result. A significant change is published immediately. */
   readonly fresh: () => T;
   readonly close: () => void;
 };
 
-/** What happens within one frame is drawn once. */
+/** Changes within one frame are coalesced. */
 const gatherMs = 16;
-/** Values are at least this far apart: drawing every frame of a flood would take the time from replication. */
+/** Rendering every frame under load would starve replication. */
 const restMs = 50;
-/** A value that is no news is published this long after the last one. */
+/** Insignificant changes are published this long after the previous value. */
 const quietMs = 1_000;
 
 /**
- * Makes a store of what `build` returns. It goes by timers: asking for an animation frame makes the browser produce
- * one, also where nothing turns out to have changed.
+ * A throttled store of `build()`. It uses timers, because `requestAnimationFrame` forces a frame even if nothing has
+ * changed.
  */
 export function createPacedStore<T>(
   build: () => T,
@@ -47,7 +47,7 @@ export function createPacedStore<T>(
   }
 
   function publish(): void {
-    // Never a value older than the last touch: a text box would take back the letter that was just typed.
+    // Never publish a value older than the last touch, or a text box would undo the latest keystroke.
     if (building !== undefined) rebuild();
     clearTimeout(quiet);
     quiet = undefined;

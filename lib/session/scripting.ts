@@ -10,7 +10,7 @@ import { origin } from "../protocol/position";
 import type { TraceEvent } from "../protocol/trace";
 import type { LabClient, OpLine, RunningSeat, Seat, SeatAct } from "./view-model";
 
-/** What an operation came to, for a script. */
+/** An operation's result in the scripting API. */
 export type ScriptResult = {
   readonly status: Outcome["status"];
   readonly value: Json;
@@ -19,7 +19,7 @@ export type ScriptResult = {
   readonly tookMs: number;
 };
 
-/** What this tab's site is; where it runs none, only the act and its part in it are known. */
+/** The state of this tab's site. If the seat runs none, the data and link fields are empty. */
 export type ScriptState = Pick<EngineSnapshot, "epoch" | "primary" | "position" | "lagOps" | "merges"> & {
   readonly role: EngineSnapshot["role"] | "customer" | "waiting";
   readonly act:
@@ -35,9 +35,9 @@ type ScriptEvents = {
   readonly role: TraceEvent;
   readonly view: TraceEvent;
   readonly fault: TraceEvent;
-  /** An operation of this seat has come to an end. */
+  /** One of this seat's operations has completed. */
   readonly op: OpLine;
-  /** A write lost to another that had not seen it, or stands beside it under the rule in force. */
+  /** A write was overwritten by a concurrent one, or became a sibling under the active merge rule. */
   readonly conflict: Receipt;
 };
 type EventName = keyof ScriptEvents;
@@ -59,14 +59,14 @@ export type SeatScript = {
   readonly insert: (key: string, at: number, text: string) => Promise<ScriptResult>;
   readonly erase: (key: string, at: number, length: number) => Promise<ScriptResult>;
   readonly reserve: (key: string, amount: number) => Promise<ScriptResult>;
-  /** Answers the question of the act under way; false where there is none, or it is too late. */
+  /** Submits a prediction for the current act. False if no question is open. */
   readonly answer: (index: number) => Promise<boolean>;
   readonly state: () => ScriptState;
   readonly crash: () => Promise<void>;
   readonly on: <Name extends EventName>(name: Name, f: (event: ScriptEvents[Name]) => void) => () => void;
 };
 
-/** `window.faultline` on a console. `state` is null until the first picture. */
+/** `window.faultline` on a console. `state` is null until the first snapshot. */
 export type ConsoleScript = {
   readonly command: (
     verb: string,
@@ -81,15 +81,15 @@ declare global {
   }
 }
 
-/** Puts the seat's script on `window.faultline`; the returned function takes it away. */
+/** Installs the seat API as `window.faultline`. Returns an uninstall function. */
 export function installSeatScript(seat: Seat): () => void {
   return install(createSeatScript(seat));
 }
 
-/** Puts the console's script on `window.faultline`; the returned function takes it away. */
+/** Installs the console API as `window.faultline`. Returns an uninstall function. */
 export function installConsoleScript(client: LabClient): () => void {
   return install({
-    // A script may write what it likes: the server answers with what is wrong.
+    // The server validates the command.
     command: (verb, fields = {}) => client.command({ ...fields, do: verb } as Command),
     state: () => {
       const view = client.store.get();
@@ -197,7 +197,7 @@ function scriptAct(act: SeatAct | null): ScriptState["act"] {
   return { id, step, task, question, side, prompt };
 }
 
-/** What has come to be since the last time, per event; nothing of what was there at the beginning. */
+/** Calls `f` once for each event that appears after subscribing, oldest first. */
 function listen<Name extends EventName>(
   seat: Seat,
   name: Name,
@@ -211,7 +211,7 @@ function listen<Name extends EventName>(
   });
 }
 
-/** The events of one kind that the seat shows now, newest first, by what tells them apart. */
+/** The seat's current events of one kind, keyed by id, newest first. */
 function identified<Name extends EventName>(seat: Seat, name: Name): Map<string, ScriptEvents[Name]> {
   const view = seat.store.get();
   const found = view.phase === "running" ? sources[name](view) : [];

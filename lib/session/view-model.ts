@@ -18,15 +18,15 @@ import type { TraceEvent } from "../protocol/trace";
  */
 export type Store<T> = { readonly get: () => T; readonly subscribe: (listener: () => void) => () => void };
 
-/** Where a seat is in its life; each variant carries only what is true then. */
+/** The seat page's view model, by lifecycle phase. */
 export type SeatView =
-  /** `trouble`: why it takes longer; the page goes on trying. */
+  /** `trouble` is the transient error being retried, if any. */
   | { readonly phase: "joining"; readonly trouble: ApiError | null }
   | { readonly phase: "refused"; readonly error: ApiError }
   | { readonly phase: "over"; readonly why: "kicked" | "superseded" | "lab-ended" }
   | ({ readonly phase: "running" } & RunningSeat);
 
-/** What every seat shows, whatever its part in the act under way. */
+/** Fields common to all seat assignments. */
 type SeatFacts = {
   readonly lab: {
     readonly code: string;
@@ -40,55 +40,55 @@ type SeatFacts = {
   /** True when the claim wanted an older seat and got a new one (duplicated tab, expired seat). */
   readonly freshSeat: boolean;
   readonly server: "connected" | "connecting" | "away";
-  /** Since when the server is away, ms on the page's clock; null while connected. */
+  /** When the server connection was lost, on the page's clock. Null while connected. */
   readonly serverAwaySince: number | null;
-  /** Set while this device reaches nobody: since when on the page's clock, and how many writes it has saved since. */
+  /** Set while the device is offline: the start time on the page's clock, and the writes acknowledged since. */
   readonly offline: { readonly sinceMs: number; readonly saved: number } | null;
   /** An act that ended while the student was away, until the student dismisses it. */
   readonly missedAct: MissedAct | null;
   /** One sentence: why a write here would not be acknowledged now; null when it would. */
   readonly cannotWrite: string | null;
-  /** The class as the server last described it: every city, the lesson, this seat's pod; null before the first picture. */
+  /** The latest lab snapshot from the server, or null before the first. */
   readonly picture: SeatPicture | null;
-  /** The pod that this seat is a part or a customer of; null while there is none. */
+  /** The pod in which this seat is a site or a client, or null. */
   readonly podPicture: SeatPod | null;
   /** The act under way; null in the lobby and in a lab without a lesson. */
   readonly act: SeatAct | null;
-  /** This seat's own operations, newest first, at most 100. `outcome.servedBy` is the city that saved it. */
+  /** This seat's last 100 operations, newest first. */
   readonly ops: readonly OpLine[];
-  /** False where the seat may have run more in this act than `ops` has: too many, or before the page was loaded again. */
+  /** False if `ops` may be incomplete for this act, because of truncation or a reload. */
   readonly hasAllOps: boolean;
-  /** Writes of this seat that were saved and are gone, newest first. */
+  /** This seat's lost acknowledged writes, newest first. */
   readonly lost: readonly LostWrite[];
-  /** How many there are in all: the list is cut off at 100. */
+  /** The total, since `lost` is truncated at 100. */
   readonly lostCount: number;
-  /** Sentences about what this tab cannot do: no disk, a damaged journal, why the site stopped. */
+  /** User-facing warnings, such as missing storage, a corrupt journal or an unexpected stop. */
   readonly notices: readonly string[];
-  /** Counted, named errors of messages that were dropped. */
+  /** Dropped message counts by error name. */
   readonly dropped: Readonly<Record<string, number>>;
 };
 
-/** A seat that runs its city's site: it alone has an engine, links and keys. */
+/** A seat that runs a site, and so has an engine, links and data. */
 export type SiteSeat = SeatFacts & {
   readonly part: "site";
   readonly pod: PodId;
   readonly state: "running" | "crashed" | "paused";
   readonly engine: EngineSnapshot;
   readonly links: readonly LinkInfo[];
-  /** This site's story (role, view, detect, fault, discard, note), newest first, at most 200. */
+  /** The site's last 200 timeline events (role, view, detect, fault, discard, note), newest first. */
   readonly story: readonly TraceEvent[];
   readonly page: SharedPageView;
   readonly clock: { readonly offsetMs: number; readonly errMs: number; readonly skewMs: number };
 };
 
-/** A seat that holds nothing and asks the nearest city, or wherever the act's task sends its customers. */
+/** A client-only seat. Its operations go to the nearest site, or wherever the task routes them. */
 export type CustomerSeat = SeatFacts & {
   readonly part: "customer";
   readonly pod: PodId;
   readonly servedBy: SiteId | null;
 };
 
-/** A seat in the lobby: the next act begins with it. */
+/** A seat in the lobby, which joins the next act. */
 export type WaitingSeat = SeatFacts & { readonly part: "waiting"; readonly pod: null };
 
 export type RunningSeat = SiteSeat | CustomerSeat | WaitingSeat;
@@ -98,16 +98,16 @@ export type SeatAct = {
   readonly id: string;
   readonly step: ActStep;
   readonly task: ActTask;
-  /** The act's cities are still getting to know each other. */
+  /** The cluster is still starting up. */
   readonly isForming: boolean;
   /** What a `byHand` step asks this student to do now. */
   readonly prompt: "close-tab" | "go-offline" | "reconnect" | null;
   readonly question: ActQuestion | null;
-  /** What this seat has answered; null before. */
+  /** This seat's prediction, or null. */
   readonly answer: number | null;
-  /** The function that this seat has tried, where the act is to write one; null before. */
+  /** This seat's attempt at the merge exercise, or null. */
   readonly tried: Tried | null;
-  /** The part of a cut network that this city is in; null while the network is whole. */
+  /** This city's side of the partition, or null if there is none. */
   readonly side: { readonly name: string; readonly cities: readonly SiteId[] } | null;
 };
 
@@ -124,7 +124,7 @@ export type OpLine = {
 export type SharedPageView = {
   readonly ready: boolean;
   readonly text: string;
-  /** The same page kept as one LWW value in the pod (key `page`). */
+  /** The last-write-wins version of the page. */
   readonly lwwText: string;
   /** The other cities that have a cursor on the page. */
   readonly editors: readonly string[];
@@ -133,35 +133,35 @@ export type SharedPageView = {
 /** What a student's page can do. Every promise resolves; failures are outcomes, not exceptions. */
 export type Seat = {
   readonly store: Store<SeatView>;
-  /** The view as it is now: a script must not see a state older than the answer it just got. */
+  /** An unthrottled view, so that a script never sees state older than the result it has just received. */
   readonly look: () => SeatView;
-  /** `held` settles: the write replaces everything that this site holds of the key, read or not. */
+  /** `held` resolves a conflict: the write replaces all of the key's versions at this site, even unread ones. */
   readonly run: (op: Operation, context?: "held") => Promise<Outcome & { readonly tookMs: number }>;
-  /** Does the task of the act once; refused in words where there is none to do. */
+  /** Performs one action of the act's task. Fails if there is no task. */
   readonly perform: (deed: TaskDeed) => Promise<Outcome & { readonly tookMs: number }>;
-  /** Answers the question of the act, or changes the answer. False where it is too late, or nobody heard it. */
+  /** Submits or changes a prediction. False if the question is closed or the server did not reply. */
   readonly answer: (index: number) => Promise<boolean>;
-  /** Tells the class of a function that was tried on all accidents. False where nobody heard it. */
+  /** Submits a tested merge function. False if the server did not accept it. */
   readonly tried: (tried: Tried) => Promise<boolean>;
   /** Asks the lab to do what `act.prompt` asks of the student. */
   readonly assist: () => void;
   readonly dismissMissedAct: () => void;
-  /** Fail my site: like a crashed process. `disk: "lost"` also wipes the journal. The view shows it when this resolves. */
+  /** Crashes this site. `disk: "lost"` also wipes the journal. Resolves once the view reflects it. */
   readonly crash: (disk: "kept" | "lost") => Promise<void>;
   readonly restart: () => Promise<void>;
-  /** Lets a diverged site back in, without the writes that it alone holds. Null when it was, else one sentence why not. */
+  /** Rejoins a diverged site, discarding its divergent writes. Returns null, or the reason for a refusal. */
   readonly rejoin: () => Promise<string | null>;
   readonly dismissDiscarded: () => void;
-  /** Loads the merged page, for this seat and for its whole pod; `page.ready` once it is there. */
+  /** Loads the CRDT page here and across the pod. `page.ready` signals completion. */
   readonly openPage: () => void;
   /** Null until the page has loaded, and while it cannot be edited. A reset or restart replaces it. */
   readonly pageDocument: () => PageDocument | null;
-  /** Keeps the LWW copy of the page as a whole value. */
+  /** Replaces the whole text of the last-write-wins page. */
   readonly writeLwwPage: (text: string) => void;
   readonly close: () => void;
 };
 
-/** What the page asks for: from `?site=` and `?pod=`; the seat it resumes is in the fragment. */
+/** `wish` holds the preferences from `?site=` and `?pod=`. The seat to resume is in the URL fragment. */
 export type SeatOptions = {
   readonly code: string;
   readonly wish: { readonly site?: string; readonly pod?: string };
@@ -179,7 +179,7 @@ export type LabView =
       readonly timeline: Readonly<Record<string, readonly TraceEvent[]>>;
     };
 
-/** What the console's and the screen's pages hold; only the console's `command` is obeyed. */
+/** The lab connection of the console and projector. Only the console may send commands. */
 export type LabClient = {
   readonly store: Store<LabView>;
   readonly command: (command: Command) => Promise<
@@ -187,7 +187,7 @@ export type LabClient = {
         readonly ok: true;
         readonly tookMs: number;
         readonly unreached: readonly SiteId[];
-        /** One sentence: what follows from it, or why nothing does. */
+        /** A sentence about the command's effect, or why it had none. */
         readonly follows: string | null;
         readonly outcome?: Outcome;
       }

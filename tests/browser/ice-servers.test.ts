@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createPeerMaker } from "@/lib/session/seat/ice-servers";
 
-test("a tab leaves out the servers that its browser refuses, and connects with the others", () => {
+test("skips ICE servers that the browser rejects and uses the rest", () => {
   const turn = { urls: "turn:127.0.0.1", username: "class", credential: "north" };
   const make = createPeerMaker([
     { urls: "stun::3000" },

@@ -7,8 +7,8 @@ const run = Math.floor(Math.random() * 1e9).toString(36);
 describeJournal("IndexedDB (Chromium)", (disk) => openIdbJournal(`${run}${disk}`, 1));
 describeDisk("IndexedDB (Chromium)", (disk) => `${run}${disk}`);
 
-// How long that takes is the machine's business, and `bench replicate` measures it.
-test("a commit is one transaction of one row, and waits for no flush of the disk", async () => {
+// Commit latency depends on the machine, and is measured by `bench replicate`.
+test("a commit adds one row in one transaction with relaxed durability", async () => {
   const journal = await openIdbJournal(`${run}cost`, 1);
   const begun = vi.spyOn(IDBDatabase.prototype, "transaction");
   const added = vi.spyOn(IDBObjectStore.prototype, "add");

@@ -7,8 +7,8 @@ const after = (timing: { after: (ms: number, run: () => void) => unknown }, ms: 
 
 afterEach(() => vi.unstubAllGlobals());
 
-test("timers ticked by a Worker fire in order, and cancelled ones never", async () => {
-  // All are asked for at one moment: a busy machine may let 35 ms pass between two lines.
+test("Worker timers fire in order, and cancelled timers do not fire", async () => {
+  // Freeze the clock while scheduling, since a busy machine can take 35 ms between two lines.
   let askedAt: number | null = now();
   const timing = createWorkerTiming(() => askedAt ?? now());
   const fired: number[] = [];
@@ -22,7 +22,7 @@ test("timers ticked by a Worker fire in order, and cancelled ones never", async 
   timing.close();
 });
 
-test("what is due is never run inside the call that asked for it, even at once", async () => {
+test("a zero-delay timer runs asynchronously", async () => {
   const timing = createWorkerTiming(now);
   let ran = false;
   timing.after(0, () => {
@@ -34,7 +34,7 @@ test("what is due is never run inside the call that asked for it, even at once",
   timing.close();
 });
 
-test("where no Worker can be made the page's own timers serve", async () => {
+test("falls back to page timers if the Worker cannot be created", async () => {
   vi.stubGlobal("Worker", function refused() {
     throw new DOMException("forbidden", "SecurityError");
   });
@@ -43,7 +43,7 @@ test("where no Worker can be made the page's own timers serve", async () => {
   timing.close();
 });
 
-test("a Worker that a policy stops after it was made hands its timers to the page", async () => {
+test("falls back to page timers if the Worker fails after creation", async () => {
   let stopped: FakeWorker | null = null;
   type FakeWorker = { onmessage: unknown; onerror: (() => void) | null };
   vi.stubGlobal("Worker", function silent(this: FakeWorker & Record<string, unknown>) {
@@ -59,7 +59,7 @@ test("a Worker that a policy stops after it was made hands its timers to the pag
   timing.close();
 });
 
-test("only a timer earlier than all others costs a message to the Worker", async () => {
+test("messages the Worker only for a new earliest timer", async () => {
   const alarms: number[] = [];
   vi.stubGlobal("Worker", function counting(this: Record<string, unknown>) {
     this.postMessage = (ms: number) => alarms.push(ms);
@@ -74,7 +74,7 @@ test("only a timer earlier than all others costs a message to the Worker", async
   timing.close();
 });
 
-test("a timer that fails takes no other with it", async () => {
+test("a timer that throws does not stop the others", async () => {
   vi.stubGlobal("Worker", undefined);
   const timing = createWorkerTiming(now);
   const failed = new Promise<void>((resolve) => {

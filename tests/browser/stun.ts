@@ -3,7 +3,7 @@ import { startStun } from "../../server/stun";
 
 declare module "vitest" {
   export interface ProvidedContext {
-    /** Of the lab's own STUN responder on 127.0.0.1, without which a machine without a network has no candidates. */
+    /** Port of the built-in STUN responder on 127.0.0.1. Without it, an offline machine has no ICE candidates. */
     stunPort: number;
   }
 }

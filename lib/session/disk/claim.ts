@@ -12,7 +12,7 @@ export const apiErrorSchema = z.object({
 });
 export const errorBodySchema = z.object({ error: apiErrorSchema });
 
-/** What a tab asks for: its old seat, or a free site, perhaps a certain one. */
+/** A request to resume a seat (`old`) or take a free one. `wish` is the preferred site or pod. */
 export type Claim = {
   readonly code: string;
   readonly old: SeatSecret | null;
@@ -21,10 +21,10 @@ export type Claim = {
   readonly wish: { readonly site?: string; readonly pod?: string };
 };
 
-/** A seat's site of one pod: what the claim says of the city, and its place there. */
+/** A claimed seat together with its assignment to a site. */
 export type SiteClaim = Omit<ClaimReply, "place"> & Extract<Place, { readonly part: "site" }>;
 
-/** Claims a seat over HTTP. `UNAVAILABLE` where the server could not be asked; that is worth another try. */
+/** Claims a seat over HTTP. Returns the retryable `UNAVAILABLE` if the server cannot be reached. */
 export async function claimSeat({ code, old, held, wish }: Claim): Promise<Result<ClaimReply, ApiError>> {
   const proofOf = ({ seatId, secret }: SeatSecret) => ({ seatId, secret });
   const body = {
@@ -44,7 +44,6 @@ export async function claimSeat({ code, old, held, wish }: Claim): Promise<Resul
   }
 }
 
-/** Errors that pass by themselves: worth another try. */
 export function isPassing(error: ApiError): boolean {
   return error.code === "UNAVAILABLE" || error.code === "TOO_MANY_REQUESTS";
 }

@@ -5,17 +5,17 @@ import { forgetPages } from "./page-keep";
 import { eraseOutbox } from "./trace-outbox";
 import type { Vault } from "./vault";
 
-/** Labs asked about per page load: asking for codes is rate-limited for everybody behind one address. */
+/** Per page load. Lab lookups are rate-limited per IP address, which a class may share. */
 const labsAsked = 5;
 
-/** Leaves nothing of this lab's seats on this computer: journals and secrets. */
+/** Deletes the journals and secrets of all this lab's seats from the browser. */
 export async function eraseLab(vault: Vault, code: string): Promise<void> {
   for (const seat of await vault.all()) {
     if (seat.code === code) await eraseSeat(vault, seat.seatId);
   }
 }
 
-/** Leaves nothing of one seat: the journal first, so that a failure leaves the entry that names it. */
+/** Deletes a seat's data. The vault entry goes last, so that an interrupted clean-up can be retried. */
 export async function eraseSeat(vault: Vault, seatId: string): Promise<void> {
   forgetPages(seatId);
   forgetFunction(seatId);
@@ -23,7 +23,7 @@ export async function eraseSeat(vault: Vault, seatId: string): Promise<void> {
   await vault.forget(seatId);
 }
 
-/** Erases what is left of labs that have ended meanwhile; `present` is the lab of this page. */
+/** Deletes the data of labs that have ended, skipping this page's own lab. */
 export async function eraseEndedLabs(vault: Vault, present: string): Promise<void> {
   const codes = new Set((await vault.all()).map((seat) => seat.code as string));
   codes.delete(present);
@@ -32,7 +32,7 @@ export async function eraseEndedLabs(vault: Vault, present: string): Promise<voi
   }
 }
 
-/** A lab that this server does not know may be another's, or this server's without its data folder: it has not ended. */
+/** An unknown lab has not necessarily ended: it may be on another server, or the data folder may be missing. */
 async function hasEnded(code: string): Promise<boolean> {
   try {
     const answer = await fetch(`/api/labs/${code}`);

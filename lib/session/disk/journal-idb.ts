@@ -44,7 +44,7 @@ const discardedSchema = z.object({
   why: z.string(),
 });
 
-/** What a disk may give back; anything else means that the disk is damaged. */
+/** Validates stored records. A mismatch is treated as a corrupt disk. */
 export const journalRecordSchema: z.ZodMiniType<JournalRecord> = z.discriminatedUnion("type", [
   z.object({ type: z.literal("meta"), meta: metaSchema }),
   z.object({ type: z.literal("entry"), entry: logEntrySchema }),
@@ -69,34 +69,32 @@ export const journalRecordSchema: z.ZodMiniType<JournalRecord> = z.discriminated
 type JournalDb = DBSchema & {
   /** One row per committed group, numbered without gaps, and an empty one where an incarnation took over. */
   groups: { key: number; value: readonly JournalRecord[] };
-  /** `incarnation`: the highest that ever opened this disk. `aside …`: rows that this page could not read. */
+  /** `incarnation` is the highest that has opened this disk. `aside …` keys preserve unreadable rows. */
   owner: { key: string; value: unknown };
 };
 
 const rowsSchema = z.array(z.array(journalRecordSchema));
 
 /**
- * `relaxed`: a commit has reached the operating system when it counts, so it outlives the tab, its
- * renderer and the browser, which is every crash that a class can cause. `strict` would outlive a power
- * cut too, at the price of a disk flush per commit (decisions/journal-durability.md).
+ * A `relaxed` commit has reached the operating system, so it survives a tab, renderer or browser crash, which is all
+ * that a class can cause. `strict` would also survive a power cut, but costs a disk flush per commit.
  */
 const durability = "relaxed";
 
-/** A seat's disk: an IndexedDB database of its own, so that erasing it leaves nothing. */
+/** Each seat has its own database, so that it can be deleted completely. */
 export function journalName(seatId: string): string {
   return `faultline-journal-${seatId}`;
 }
 
-/** Deletes a seat's disk; resolves also where there is none. */
+/** Succeeds even if the journal does not exist. */
 export async function eraseJournal(seatId: string): Promise<void> {
   await deleteDB(journalName(seatId));
 }
 
 /**
- * Opens a seat's disk for one incarnation, and fences off every earlier one: a tab that was frozen while another took
- * its seat finds `TAKEN` and changes nothing. Rows are numbered without gaps, each commit adds the next one, and so
- * does the opening. The earlier tab's next row then exists already, which fails its whole commit, and no commit has
- * to ask first who owns the disk. Rejects where IndexedDB is not to be had.
+ * Opens a seat's journal and fences all earlier incarnations. Rows are numbered consecutively, and both opening and
+ * committing add the next one. A superseded tab's next row therefore already exists, and its commit fails with
+ * `TAKEN` without needing an ownership check. Rejects if IndexedDB is unavailable.
  */
 export async function openIdbJournal(seatId: string, incarnation: number): Promise<Journal> {
   let closed = false;
@@ -106,7 +104,7 @@ export async function openIdbJournal(seatId: string, incarnation: number): Promi
         fresh.createObjectStore("groups");
         fresh.createObjectStore("owner");
       },
-      // Another tab deletes this disk (its lab has ended): let it.
+      // Do not block another tab that deletes this database after the lab has ended.
       blocking: close,
     });
   let db: IDBPDatabase<JournalDb> = await open().catch(open);
@@ -118,7 +116,7 @@ export async function openIdbJournal(seatId: string, incarnation: number): Promi
     db.close();
   }
 
-  /** Safari loses the connection to its databases while a phone sleeps. They are whole, so it is made again, once. */
+  /** Safari drops IndexedDB connections while a phone sleeps. The data is intact, so reconnect and retry once. */
   async function connected<T>(work: (db: IDBPDatabase<JournalDb>) => Promise<T>, again = work): Promise<T> {
     try {
       return await work(db);
@@ -133,7 +131,7 @@ export async function openIdbJournal(seatId: string, incarnation: number): Promi
   async function write(changes: readonly JournalChange[]): Promise<Result<null, JournalFailure>> {
     const replaced = changes.findLastIndex((change) => change.replace);
     const records = changes.slice(Math.max(0, replaced)).flatMap((change) => change.records);
-    // The row at `begins` stays: it is the fence on which the commit of an older incarnation fails.
+    // Keep `fenceRow`: it is what makes an older incarnation's commit fail.
     const old =
       replaced < 0 ? [] : [IDBKeyRange.upperBound(begins, true), IDBKeyRange.bound(begins, next, true, true)];
     const add = (to: IDBPDatabase<JournalDb>) => commit(unwrap(to), next, records, old);
@@ -160,7 +158,7 @@ export async function openIdbJournal(seatId: string, incarnation: number): Promi
   };
 }
 
-/** Whether a commit that was never answered is on the disk. Throws where that disk is gone: a new one lacks the rest. */
+/** Whether an unconfirmed commit reached the disk. Throws if the database was deleted along with the earlier rows. */
 async function isCommitted(db: IDBPDatabase<JournalDb>, row: number, incarnation: number): Promise<boolean> {
   const owner = await db.get("owner", "incarnation");
   if (owner === undefined) throw new Error("the disk was deleted");
@@ -168,8 +166,8 @@ async function isCommitted(db: IDBPDatabase<JournalDb>, row: number, incarnation
 }
 
 /**
- * Adds one row and deletes the rows of `old`, all or nothing. This is the way of every write, so it uses the
- * database as the browser gives it: a promise for each step would cost as much as the step.
+ * Atomically adds one row and deletes the `old` ranges. This hot path uses raw IndexedDB, because a promise per
+ * request would cost as much as the request.
  */
 function commit(
   db: IDBDatabase,
@@ -185,7 +183,7 @@ function commit(
     const groups = tx.objectStore("groups");
     groups.add(records, key);
     for (const range of old) groups.delete(range);
-    // By itself the transaction would wait until the page has handled the answer to every request.
+    // Auto-commit would wait until the page had handled the result of every request.
     tx.commit();
   });
 }
@@ -234,19 +232,21 @@ function failureOf(thrown: unknown): JournalFailure {
   return { code: "BROKEN", message: `The browser's storage failed (${name || String(thrown)}).` };
 }
 
-/** Opens a seat's disk, whatever the browser offers. `notice` gets a sentence where that is less than a disk. */
+/** Opens a seat's journal with the best storage available. */
 export type JournalOpener = {
   readonly open: (incarnation: number) => Promise<Journal>;
-  /** Loses the disk. */
+  /** Simulates a lost disk. */
   readonly wipe: () => Promise<void>;
 };
 
 const unreadable = "This city's stored data cannot be read, so it starts with an empty disk.";
-/** Some private modes neither open a database nor refuse to. Where a disk is known to be, it is waited for. */
+/** In some private modes, opening a database hangs. A resumed seat is known to have one, so it waits longer. */
 const openMs = 3_000;
 const openKnownMs = 60_000;
 
-/** A seat without IndexedDB keeps its data in memory: a crash inside the tab keeps it, closing the tab does not. */
+/**
+ * Without IndexedDB, falls back to memory and calls `notice`. Data then survives a simulated crash, but not the tab.
+ */
 export function createJournalOpener(
   { seatId, resumed }: Pick<ClaimReply, "seatId" | "resumed">,
   notice: (text: string) => void,
@@ -279,8 +279,8 @@ export function within<T>(ms: number, opening: Promise<T>): Promise<T> {
 }
 
 /**
- * A disk that fails is treated as lost: erased, so that a restart never believes its older half, and the
- * site goes on without one. That another tab took it, or that this one has closed it, is no failure of the disk.
+ * Treats a storage failure as a lost disk: erases it, so that a restart cannot recover a partial journal, and
+ * continues without persistence. `TAKEN` and writes after `close` are not storage failures.
  */
 function degrading(journal: Journal, erase: () => Promise<void>, notice: (text: string) => void): Journal {
   let failed = false;

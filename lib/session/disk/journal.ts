@@ -2,18 +2,17 @@ import type { JournalRecord } from "../../engine/types";
 import { err, ok, type Result } from "../../kernel/result";
 import { changeRecords, type Disk, type JournalChange, type JournalFailure } from "../../runtime/disk";
 
-/** What a disk gave back. `lost` says in words why records that were there are gone; null when none are. */
+/** The recovered records. `lost` is a user-facing explanation if stored records were lost, otherwise null. */
 export type JournalContents = { readonly records: readonly JournalRecord[]; readonly lost: string | null };
 
 /**
- * A site's disk. One call is made at a time; `tests/contract/journal` holds for every implementation:
- * records come back in the order they were written, a `write` is kept whole or not at all, and it
- * is on the disk when its promise resolves to success.
+ * A site's write-ahead log. Calls must not overlap. The journal contract tests check every implementation: records
+ * load in write order, and each `write` is atomic and is durable once it resolves successfully.
  */
 export type Journal = {
   readonly load: () => Promise<JournalContents>;
   readonly write: (changes: readonly JournalChange[]) => Promise<Result<null, JournalFailure>>;
-  /** Forgets everything: the lost disk. */
+  /** Deletes all records, simulating a lost disk. */
   readonly wipe: () => Promise<void>;
   readonly close: () => void;
 };
@@ -38,7 +37,7 @@ export function createMemoryJournal(): Journal {
   };
 }
 
-/** A journal as the disk of a site at work. */
+/** Adapts a journal to the site host's `Disk` port. */
 export function diskOf(journal: Journal): Disk {
   return { write: (changes, done) => void journal.write(changes).then(done) };
 }

@@ -2,10 +2,10 @@ import * as z from "zod/mini";
 import type { SiteClaim } from "./claim";
 import { tabMemory } from "./tab-memory";
 
-/** What a tab holds of the shared pages; `generation` is that of the pod's data, with which they begin anew. */
+/** A tab's state of the shared pages, valid only for this data `generation`. */
 const keptSchema = z.object({
   generation: z.int(),
-  /** As Yjs tells it, a character a byte; null where nobody has opened the merged page. */
+  /** The Yjs state as a binary string, or null if nobody has opened the CRDT page. */
   merged: z.nullable(z.string()),
   lww: z.unknown(),
 });
@@ -13,18 +13,18 @@ export type KeptPages = z.infer<typeof keptSchema>;
 
 const slotSchema = z.object({ disk: z.string(), pages: keptSchema });
 const slotOf = (seatId: string) => `pages:${seatId}`;
-/** They belong to a site as its disk does: another act has others. */
+/** Stored pages are tied to the site's disk, so each act starts afresh. */
 type Place = Pick<SiteClaim, "seatId" | "disk">;
 
 /**
- * Keeps the shared pages for the next load of this tab. They exist only in the tabs, and a whole class may reload in
- * the same second. Where the browser has no room for them, the text comes back from the other tabs.
+ * Stores the shared pages across a reload. They exist only in the tabs, and a whole class may reload at once. If
+ * storage is full, the text is recovered from peers.
  */
 export function keepPages({ seatId, disk }: Place, pages: KeptPages): void {
   tabMemory.keep(slotOf(seatId), JSON.stringify({ disk, pages }));
 }
 
-/** What the tab's last page left; only once, for it grows old. */
+/** Returns the stored pages and clears them, since they soon become stale. */
 export function takePages({ seatId, disk }: Place): KeptPages | null {
   const kept = slotSchema.safeParse(JSON.parse(tabMemory.find(slotOf(seatId)) ?? "null"));
   forgetPages(seatId);

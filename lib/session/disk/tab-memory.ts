@@ -1,7 +1,4 @@
-/**
- * `sessionStorage`, which survives a reload. A browser that blocks site data throws at every access: then values last
- * as long as the page, and `keep` says so.
- */
+/** Wraps `sessionStorage`, which throws on every access if the browser blocks site data. Falls back to memory. */
 export const tabMemory = {
   find(name: string): string | null {
     try {
@@ -10,7 +7,7 @@ export const tabMemory = {
       return ofThisPage.get(name) ?? null;
     }
   },
-  /** False where a reload forgets it. */
+  /** Returns false if the value will not survive a reload. */
   keep(name: string, text: string): boolean {
     ofThisPage.set(name, text);
     try {
@@ -25,7 +22,7 @@ export const tabMemory = {
     try {
       sessionStorage.removeItem(slot(name));
     } catch {
-      // Then it was kept nowhere else.
+      // Storage is blocked, so the value was only in memory.
     }
   },
 };

@@ -9,7 +9,7 @@ import { within } from "./journal-idb";
  * Without IndexedDB it stores nothing, and neither does the journal.
  */
 export type TraceOutbox = {
-  /** What earlier pages left after event number `received`, numbered to follow it. */
+  /** Events from earlier page loads that come after number `received`, renumbered to follow it. */
   readonly restore: (received: number) => Promise<readonly RecordedEvent[]>;
   readonly add: (recorded: RecordedEvent) => void;
   /** Resolves when everything added so far is on disk. */
@@ -23,7 +23,7 @@ export type TraceOutbox = {
 type OutboxDb = DBSchema & { events: { key: [PodId, number]; value: string } };
 
 const outboxName = (seatId: string) => `faultline-trace-${seatId}`;
-/** Some private modes neither open a database nor refuse to. */
+/** In some private modes, opening a database hangs. */
 const openMs = 10_000;
 
 export async function eraseOutbox(seatId: string): Promise<void> {
@@ -121,7 +121,7 @@ export function openTraceOutbox(seatId: string, pod: PodId): TraceOutbox {
   };
 }
 
-/** The server takes no gaps in a site's numbers, and there is one if it lost its last events in a power cut. */
+/** The server rejects gaps in event numbers, which arise if it lost its latest events in a power cut. */
 function following(received: number, all: readonly RecordedEvent[]): readonly RecordedEvent[] {
   const unsent = new Map(all.filter(({ event }) => event.e > received).map((each) => [each.event.e, each]));
   return [...unsent.values()].map(({ event, row }, i) => ({ event: { ...event, e: received + 1 + i }, row }));

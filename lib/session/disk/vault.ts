@@ -6,17 +6,17 @@ const seatSecretSchema = z.object({
   seatId: seatIdSchema,
   secret: z.string(),
   code: labCodeSchema,
-  /** Which disk of its site this browser has; absent before the first. */
+  /** Id of the disk stored in this browser. Absent until one is opened. */
   disk: z.optional(z.string()),
-  /** The places whose outcome the student has not seen: the present one, and acts that ended during an absence. */
+  /** Assignments whose outcome the student has not seen: the current one, and acts that ended while they were away. */
   unsettled: z.optional(z.array(z.object({ pod: podIdSchema, part: z.enum(["site", "customer"]) }))),
 });
 export type SeatSecret = z.infer<typeof seatSecretSchema>;
 type VaultDb = DBSchema & { seats: { key: string; value: SeatSecret } };
 
 /**
- * The secrets of the seats that this browser holds. They stay in IndexedDB: never in a URL, never in
- * another tab's message. Where there is no IndexedDB nothing is found, and a refresh gets a new seat.
+ * This browser's seat secrets, stored in IndexedDB and never put in a URL or cross-tab message. Without IndexedDB the
+ * vault is empty, and a reload gets a new seat.
  */
 export type Vault = {
   readonly find: (seatId: string) => Promise<SeatSecret | null>;

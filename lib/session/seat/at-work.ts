@@ -15,12 +15,12 @@ import { createSeatNews, type SeatNews } from "./news";
 import type { PageHost } from "./page-host";
 import { seatViewOf, stateOf, whyNoWrite } from "./view";
 
-/** A claimed seat at work, until it is over or the page goes away. */
+/** A claimed seat, active until it is revoked or the page closes. */
 export type SeatAtWork = Omit<Seat, "store" | "look" | "close"> & {
   /** Null until the site has started for the first time. */
   readonly view: () => RunningSeat | null;
   readonly visibility: (hidden: boolean) => void;
-  /** Gives the lease back and closes every connection before it returns. */
+  /** Synchronously releases the lease and closes every connection. */
   readonly leave: () => void;
 };
 
@@ -32,11 +32,11 @@ type SeatAtWorkEvents = {
   readonly onRefused: (error: ApiError) => void;
 };
 
-/** After an upgrade each site of a pod has so long for its page to load before the next one's turn. */
+/** After a server upgrade, a pod's sites reload one at a time, this far apart. */
 const reloadTurnMs = 2_000;
 const answerRetryMs = 8_000;
 
-/** Connects a claimed seat, and puts it where the server says. */
+/** Connects a claimed seat and follows the server's assignments. */
 export function createSeatAtWork(
   claim: ClaimReply,
   freshSeat: boolean,
@@ -146,18 +146,18 @@ export function createSeatAtWork(
   };
 }
 
-/** The server tells the place again whenever a page connects; the seat goes on where it is. */
+/** The server repeats the assignment on every connection, which must not restart the site. */
 function isSame(a: Place, b: Place): boolean {
   return a.part === b.part && (a.part === "waiting" || b.part === "waiting" || a.pod === b.pod);
 }
 
-/** How a seat at work looks: to its own page, and to console and screen. */
+/** Presents the seat's state to its own page and, through the server, to the console and projector. */
 type SeatFace = {
   /** Null until the site has started for the first time. */
   readonly view: () => RunningSeat | null;
-  /** Tells the server what this site does now. */
+  /** Sends the site's status to the server. */
   readonly report: () => void;
-  /** The shared page where it may be written now. */
+  /** The shared page, if it is currently editable. */
   readonly editable: () => PageHost | undefined;
 };
 
@@ -172,7 +172,7 @@ function createSeatFace(options: {
 }): SeatFace {
   const { news, connection } = options;
   const host = () => options.here().site?.process()?.running() ?? null;
-  /** A seat that goes from one act to the next shows where it was until its new site has started. */
+  /** Between acts, the previous view is shown until the new site has started. */
   let last: RunningSeat | null = null;
   const report = createReporter(connection.report);
 
@@ -189,8 +189,8 @@ function createSeatFace(options: {
     },
     report() {
       const running = host();
-      // The first report waits until the page keeps up: a site that says that it can write gets operations at once,
-      // and would be slow to answer them.
+      // Delay the first report until the page is responsive: a site that reports itself writable gets operations at
+      // once.
       if (running === null || options.here().site?.isCalm() !== true) return;
       const engine = running.snapshot();
       report(JSON.stringify([connection.line(), options.here().place]), {

@@ -9,7 +9,7 @@ type Maker<Table, Kind extends keyof Table> = NonNullable<Table[Kind]>;
 type Modes = { [Kind in ModeKind]?: Maker<Parts["modes"], Kind> };
 type Deciders = { [Kind in DeciderKind]?: Maker<Parts["deciders"], Kind> };
 
-/** What this page has loaded of the engine so far; engines made of it may use whatever comes later. */
+/** The engine modules loaded so far. Mutated in place, so that running engines see later additions. */
 const loaded: { readonly modes: Modes; readonly deciders: Deciders } = {
   modes: { log: createOneWriter },
   deciders: {},
@@ -34,7 +34,7 @@ export function hasParts({ modes, deciders, hasFunctions }: PartsNeeded): boolea
   return modes.every((kind) => kind in loaded.modes) && deciders.every((kind) => kind in loaded.deciders);
 }
 
-/** Loads what is missing, however long that takes: a seat brings only what its cluster needs, and Yjs with it. */
+/** Lazily loads the modules that a cluster needs, including Yjs, and retries until they arrive. */
 export async function loadParts({ modes, deciders, hasFunctions }: PartsNeeded): Promise<void> {
   await Promise.all([
     hasFunctions && untilLoaded(openMergeCalls),

@@ -11,7 +11,7 @@ const prompts = {
   heal: "reconnect",
 } as const;
 
-/** What the act asks of this student. An offline phone hears nothing, so it goes by the time it was given in advance. */
+/** The manual step requested of this student. An offline phone gets no messages, so it times the prompt locally. */
 export function promptOf(city: SiteId, news: SeatNews): SeatAct["prompt"] {
   const { byHand, offlineForMs } = news.picture()?.lesson?.act ?? {};
   const { serverAwaySince } = news.shown();

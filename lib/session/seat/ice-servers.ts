@@ -1,7 +1,7 @@
 import type { MakePeerConnection } from "../../net/rtc-path";
 import type { ClaimReply } from "../../protocol/lab/wire";
 
-/** Makes peer connections with the lab's ICE servers; null where the browser has no WebRTC. */
+/** Returns a factory for peer connections with the lab's ICE servers, or null if the browser has no WebRTC. */
 export function createPeerMaker(given: ClaimReply["iceServers"]): MakePeerConnection | null {
   if (typeof RTCPeerConnection === "undefined") return null;
   let iceServers = iceServersOf(given);
@@ -16,7 +16,7 @@ export function createPeerMaker(given: ClaimReply["iceServers"]): MakePeerConnec
   };
 }
 
-/** Browsers differ in what they take, and one server that they refuse keeps them from making any connection. */
+/** Browsers accept different ICE server entries, and a single rejected entry prevents every connection. */
 function isTaken(server: RTCIceServer): boolean {
   try {
     new RTCPeerConnection({ iceServers: [server] }).close();
@@ -26,13 +26,13 @@ function isTaken(server: RTCIceServer): boolean {
   }
 }
 
-/** What is thrown because of a server; anything else, such as too many connections, has nothing to do with them. */
+/** Distinguishes a bad ICE server entry from unrelated errors, such as too many connections. */
 function isAboutServers(error: unknown): boolean {
   const { name } = error as Error;
   return ["SyntaxError", "InvalidAccessError", "NotSupportedError", "TypeError"].includes(name);
 }
 
-/** A server without a host stands for the page's own: the lab's STUN responder is where the lab is. */
+/** An empty host means the page's own host, where the built-in STUN responder runs. */
 function iceServersOf(given: ClaimReply["iceServers"]): RTCIceServer[] {
   return given.map(({ urls, username, credential }) => ({
     urls: urls.replace(/^(stuns?|turns?):(?=:)/, `$1:${window.location.hostname}`),

@@ -14,7 +14,7 @@ import { createSeatOperations, type SeatOperations } from "./operations";
 import { createSeatSite, type SeatSite, type SeatSiteOptions } from "./site";
 import type { TabSite } from "./tab-site";
 
-/** A seat where it is now: in one pod, with a site or as a customer, or in the lobby. */
+/** A seat in one assignment: running a site, acting as a client, or waiting in the lobby. */
 export type SeatInPlace = {
   readonly place: Place;
   readonly hears: Pick<
@@ -32,7 +32,7 @@ export type SeatInPlaceOptions = Omit<SeatSiteOptions, "claim" | "tellDiskLost">
   readonly place: Place;
 };
 
-/** A seat is put together anew for every place: an act leaves nothing behind. */
+/** Created afresh for each assignment, so that no state leaks between acts. */
 export function createSeatInPlace(options: SeatInPlaceOptions): SeatInPlace {
   const { seat, place, news, connection, onChange } = options;
   const operations = createSeatOperations({
@@ -73,13 +73,13 @@ function startSite(
   return { ...site, claim, orders };
 }
 
-/** The task of an act may be done as an application's customer does it: through the world's router. */
+/** True if the act sends operations on this key through client routing rather than to the local site. */
 function isRouted(news: SeatNews, key: string): boolean {
   const task = news.picture()?.lesson?.act?.task;
   return task?.by === "route" && (key === task.key || key.startsWith(`${task.key}-`));
 }
 
-/** A page without a site has nothing to put faults in force on, and confirms them at once. */
+/** With no site to apply faults to, the seat confirms them immediately. */
 const nothingToHear: SeatSite["hears"] = {
   onPeers: () => {},
   onFaults: (_, confirm) => confirm(),
@@ -88,13 +88,13 @@ const nothingToHear: SeatSite["hears"] = {
   onCoordination: () => {},
 };
 
-/** What is done to the site as a whole: by its student, and by the console. */
+/** Lifecycle controls for the site, used by its student and by the console. */
 type SiteOrders = {
   readonly crash: (disk: "kept" | "lost") => Promise<void>;
   readonly restart: () => Promise<void>;
-  /** Carries out what the server says; resolves when it is done. */
+  /** Runs a command from the server, and resolves on completion. */
   readonly obey: (order: Operate) => Promise<Result<Outcome | null, string>>;
-  /** Resolves when the coordinator counts no more on what this site's disk held. */
+  /** Resolves once the coordinator no longer relies on the disk's contents. */
   readonly tellDiskLost: () => Promise<void>;
 };
 
@@ -110,8 +110,8 @@ function createSiteOrders(options: SiteOrdersOptions): SiteOrders {
   const { connection, operations } = options;
   const { untilAnswered } = connection;
   /**
-   * Settles once the coordinator has heard of a lost disk. The site must not restart before: it would be counted
-   * among the holders of writes that it has lost.
+   * Resolves once the coordinator knows of a lost disk. Restarting earlier would let the site count as holding writes
+   * that it has lost.
    */
   let lossHeard: Promise<void> = Promise.resolve();
 

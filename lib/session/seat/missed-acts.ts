@@ -7,9 +7,9 @@ import type { SeatConnection } from "../server/seat-connection";
 
 type Unsettled = NonNullable<SeatSecret["unsettled"]>;
 
-/** Acts that ended while this seat was away: uploads its record of each, and fetches what became of its writes. */
+/** Catches up on acts that ended while this seat was away: uploads its trace and fetches the outcome of its writes. */
 export type MissedActs = {
-  /** The seat is now at `place`. `flushed` resolves once its record of the place before is on disk. */
+  /** Records a new assignment. `flushed` resolves once the previous one's trace is on disk. */
   readonly moved: (place: Place, flushed?: Promise<void>) => void;
   /** The seat was present when this pod closed, so there is nothing to catch up on. */
   readonly forget: (pod: PodId) => void;

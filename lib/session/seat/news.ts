@@ -4,24 +4,24 @@ import type { TraceEvent, TraceKind } from "../../protocol/trace";
 import type { ConnectionEvents } from "../server/connection";
 import type { SiteSeat } from "../view-model";
 
-/** What a seat has heard and noticed, as its page shows it. */
+/** Collects the server updates and local notices that a seat's page displays. */
 export type SeatNews = {
-  /** What the server says that is there to be shown. */
+  /** Connection event handlers. */
   readonly hears: Pick<ConnectionEvents, "onServer" | "onPicture" | "onTimeline" | "onWord" | "onBad">;
   readonly shown: () => Pick<SiteSeat, "server" | "serverAwaySince" | "notices" | "dropped">;
-  /** The story of the pod that the seat is in. */
+  /** The timeline of the seat's current pod. */
   readonly story: () => SiteSeat["story"];
-  /** The seat is somewhere else now: what happened before is no part of that. */
+  /** Called when the seat is reassigned. */
   readonly forgetStory: () => void;
   readonly picture: () => SeatPicture | null;
-  /** What the server last said to this seat alone. */
+  /** The seat's latest private state from the server. */
   readonly word: () => SeatWord;
   readonly isFrozen: () => boolean;
-  /** A sentence for the student. */
+  /** Shows a message to the student. */
   readonly notice: (text: string) => void;
-  /** An event of this site's own trace. */
+  /** Adds an event from this site's own trace to the timeline. */
   readonly tell: (event: TraceEvent) => void;
-  /** A message was dropped, by the error's name. */
+  /** Counts a dropped message under an error name. */
   readonly count: (name: string) => void;
 };
 
@@ -51,9 +51,9 @@ export function createSeatNews(onChange: () => void): SeatNews {
         picture = next;
         onChange();
       },
-      // What was done to the pod is part of every site's story; the rest each site tells itself.
-      onTimeline(told) {
-        for (const event of told) story.add(event);
+      // The server sends only the pod's faults. Each site adds its other events itself.
+      onTimeline(events) {
+        for (const event of events) story.add(event);
         onChange();
       },
       onWord(next) {
@@ -83,12 +83,12 @@ export function createSeatNews(onChange: () => void): SeatNews {
 }
 
 const eventsKept = 200;
-const told: readonly TraceKind[] = ["role", "view", "detect", "fault", "discard", "note"];
+const timelineKinds: readonly TraceKind[] = ["role", "view", "detect", "fault", "discard", "note"];
 
-/** A site's story, newest first: what happened to it, without the traffic. */
+/** A site's notable events, newest first, without operations or messages. */
 type Story = {
   readonly events: () => readonly TraceEvent[];
-  /** Events that are no part of a story are passed over. */
+  /** Ignores kinds that are not in `timelineKinds`. */
   readonly add: (event: TraceEvent) => void;
 };
 
@@ -97,7 +97,7 @@ function createStory(): Story {
   return {
     events: () => events,
     add: (event) => {
-      if (!told.includes(event.kind)) return;
+      if (!timelineKinds.includes(event.kind)) return;
       const later = events.findIndex((known) => known.atMs <= event.atMs);
       const at = later < 0 ? events.length : later;
       events = [...events.slice(0, at), event, ...events.slice(at)].slice(0, eventsKept);

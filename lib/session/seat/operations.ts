@@ -7,11 +7,11 @@ import { admitOperation, askWithin } from "../../runtime/asking";
 import type { SiteHost, SiteRequest } from "../../runtime/site-host";
 import type { OpLine, Seat } from "../view-model";
 
-/** Operations entering at this site: its student's own, and those of others for whom it is asked. */
+/** Runs the student's own operations, and those that the server delivers for other clients. */
 export type SeatOperations = {
-  /** The student's: logged, refused while the class is frozen. */
+  /** Runs and logs a student's operation. Rejected while the class is frozen. */
   readonly run: Seat["run"];
-  /** Somebody else's, under the session, id and token they bring. */
+  /** Validates and runs another client's operation. */
   readonly runFor: (session: string, opId: string, op: unknown, token: unknown) => Promise<Outcome>;
   readonly lines: () => readonly OpLine[];
   /** False once the oldest have been dropped. */
@@ -26,12 +26,12 @@ const deadlineMs = 5_000;
 /** `session` names the student's own stream of operations; it must not have been used before. */
 export function createSeatOperations(options: {
   readonly session: SessionId;
-  /** The site at work; null while it is down. */
+  /** The running site, or null while it is down. */
   readonly runtime: () => Pick<SiteHost<never>, "ask"> | null;
   readonly timing: Timing;
   readonly isFrozen: () => boolean;
   readonly flushTrace: () => Promise<void>;
-  /** Who runs an operation that does not enter at this tab's own site; null for one that does. */
+  /** Returns a remote executor for the operation, or null if it runs at this tab's site. */
   readonly runOutside: (op: Operation) => ((request: CustomerRequest) => Promise<Outcome | null>) | null;
   readonly onChange: () => void;
 }): SeatOperations {
@@ -88,7 +88,7 @@ export function createSeatOperations(options: {
     const outcome = await new Promise<Outcome>((resolve) =>
       askWithin(runtime, options.timing.after, request, resolve),
     );
-    // Nobody hears "saved" before the record of it is durable, or the write could be lost without being counted.
+    // Acknowledge a write only once its trace is durable, or it could be lost without being counted.
     if (outcome.status === "ok" && request.op.f !== "get") await options.flushTrace();
     return outcome;
   }
@@ -105,14 +105,14 @@ export function createSeatOperations(options: {
 const savesKept = 10_000;
 const linesKept = 100;
 
-/** What this seat's student asked for, newest first. The list is a new one after every change. */
+/** The student's recent operations, newest first. `lines` returns a new array after each change. */
 type OpLog = {
   readonly lines: () => readonly OpLine[];
   readonly began: (id: string, op: Operation, startedAt: number) => void;
   readonly ended: (id: string, outcome: Outcome, tookMs: number) => void;
 };
 
-/** A script may write thousands a second: the list is made when somebody looks. */
+/** Builds the list lazily, since a script may run thousands of operations a second. */
 function createOpLog(): OpLog {
   const kept = new Map<string, OpLine>();
   let shown: readonly OpLine[] | null = null;

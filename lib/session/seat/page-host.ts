@@ -6,21 +6,21 @@ import type { KeptPages } from "../disk/page-keep";
 import { untilLoaded } from "../until-loaded";
 import type { SharedPageView } from "../view-model";
 
-/** The two shared pages of one incarnation, on the links' `page` port. */
+/** One incarnation's two shared text pages, CRDT and last-write-wins, synced over the links' `page` port. */
 export type PageHost = {
-  /** Somebody looks at the merged page here: it is loaded, unless it has been. */
+  /** Loads the CRDT page on first use. */
   readonly open: () => void;
   readonly receive: (from: SiteId, payload: Uint8Array) => void;
-  /** `cut`: the link is silent, its other end may well live. */
+  /** `cut` means that the link is partitioned, so the peer may still be alive. */
   readonly link: (peer: SiteId, up: boolean, cut: boolean) => void;
-  /** A new generation of the pod's data; `emptied` where it starts from nothing, and so do the pages. */
+  /** Switches to a new data generation. If `emptied`, the pages are cleared too. */
   readonly enter: (generation: number, emptied: boolean) => void;
-  /** Compares with every peer once more: what was said meanwhile was not heard. */
+  /** Syncs with every peer again, after messages were missed. */
   readonly resync: () => void;
   readonly view: () => SharedPageView;
   readonly document: () => PageDocument | null;
   readonly writeLww: (text: string) => void;
-  /** What the pages hold, for those of this tab's next page. */
+  /** Serialises both pages for a reload. */
   readonly state: () => KeptPages;
   readonly restore: (pages: KeptPages) => void;
   readonly close: () => void;
@@ -38,13 +38,13 @@ type PageHostOptions = {
   readonly onBad: (name: string) => void;
 };
 
-/** First byte of what travels on the `page` port: which of the two pages it is for. The second: the generation. */
+/** The first byte of a frame selects the page. The second is the low byte of the generation. */
 const tags = { yjs: 0, lww: 1 } as const;
 
 /**
- * Hosts both pages. y-webrtc and Yjs are loaded once somebody in the pod opens the merged one: then every
- * site keeps its text, and a pod that never writes one loads neither. Pages of different generations do
- * not speak to each other: else one tab that has not heard of a reset yet would bring the old text back to all.
+ * Hosts both pages. Yjs and y-webrtc load only once someone in the pod opens the CRDT page, after which every site
+ * replicates it. Frames from other generations are dropped, or a tab that missed a reset would bring the old text
+ * back.
  */
 export function createPageHost(options: PageHostOptions): PageHost {
   const { site, onChange, onBad } = options;
@@ -53,9 +53,9 @@ export function createPageHost(options: PageHostOptions): PageHost {
   let closed = false;
   let lww = openLww();
   let page: SharedPage | null = null;
-  /** Rises with each page asked for; one that arrives late is not used. */
+  /** Incremented on each load, so that a superseded load is discarded. */
   let asked = 0;
-  /** What this tab's last page held, until there is a page to put it into. */
+  /** State from before the reload, held until the page has loaded. */
   let restored: string | null = null;
 
   function openLww() {
@@ -176,9 +176,9 @@ function bytesOf(text: string): Uint8Array {
   return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
 }
 
-/** What peers said to a page that is still being loaded. */
+/** Buffers peers' frames while the CRDT page loads. */
 type PageInbox = {
-  /** False where there is no room left for this peer. */
+  /** False if this peer's buffer is full. */
   readonly keep: (from: SiteId, bytes: Uint8Array) => boolean;
   readonly take: (from: SiteId) => readonly Uint8Array[];
   readonly forget: (from: SiteId) => void;
@@ -215,18 +215,17 @@ const registerSchema = z.object({
 type Register = z.infer<typeof registerSchema>;
 
 /**
- * The shared page kept as one last-write-wins value: the later wall clock wins, the larger site id
- * on a tie, and the other text is gone. It lives beside the y-webrtc page, on the same links and under
- * the same faults, in every mode; so the heal shows the two side by side.
+ * The shared page as a last-write-wins register: the later wall clock wins, then the larger site id. It uses the same
+ * links and faults as the y-webrtc page in every mode, so that the two can be compared after a partition.
  */
 export type LwwPage = {
   readonly text: () => string;
-  /** Keeps a text whole, or not at all where it is longer than a page. */
+  /** Ignores text that exceeds the page limit. */
   readonly write: (text: string) => void;
   readonly receive: (from: SiteId, payload: Uint8Array) => void;
-  /** Tells a peer what this site has, and so asks for what is later; called when its link comes up. */
+  /** Sends the register to a peer, which replies if its own is newer. Called when a link comes up. */
   readonly offerTo: (peer: SiteId) => void;
-  /** What it holds, for a page that is opened in its place. */
+  /** Serialises the register for `restore`. */
   readonly state: () => unknown;
   readonly restore: (state: unknown) => void;
 };
@@ -241,11 +240,11 @@ type LwwPageOptions = {
   readonly onBad: (name: string) => void;
 };
 
-/** The time of a page that nobody has written yet. */
+/** The timestamp of a page that was never written. */
 const blank = 0;
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
-/** No injected skew reaches further ahead; a stamp beyond it is a forgery that would win for ever. */
+/** Beyond any injected skew. A later timestamp is invalid, and would win for ever. */
 const aheadMaxMs = 2 * 86_400_000;
 
 export function createLwwPage(options: LwwPageOptions): LwwPage {
@@ -263,7 +262,7 @@ export function createLwwPage(options: LwwPageOptions): LwwPage {
     options.onChange();
   }
 
-  /** A site's own writes always follow one another, also within one tick of its clock. */
+  /** Keeps a site's consecutive writes ordered, even within one clock tick. */
   function stamp(): number {
     return register.site === site ? Math.max(wall(), register.wall + 0.001) : wall();
   }

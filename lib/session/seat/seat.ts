@@ -11,7 +11,7 @@ import { createSeatAtWork, type SeatAtWork } from "./at-work";
 import { withoutLiveTab } from "./live-tabs";
 import { isNews } from "./view";
 
-/** A claim that could not be made is tried again after this. */
+/** Delay before retrying a claim after a transient error. */
 const retryMs = 1_000;
 
 type Life =
@@ -23,9 +23,9 @@ type Life =
 const joining = { phase: "joining", trouble: null } as const;
 
 /**
- * This tab's seat in a lab: claims one (the one that the fragment names, else an idle one of this browser),
- * runs its site, and gives it up when the page goes away. A page that comes back from the browser's
- * back-forward cache claims again, and so is a new incarnation. Create one per page.
+ * Claims a seat for this tab, runs its site and leaves when the page closes. It prefers the seat in the URL fragment,
+ * then an idle one held by this browser. A page restored from the back-forward cache claims again as a new
+ * incarnation. Create one per page.
  */
 export function createSeat({ code, wish }: SeatOptions): Seat {
   const vault = createVault();
@@ -70,7 +70,7 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
     }
   }
 
-  /** `stored`: what this browser knew of the seat before. */
+  /** `stored` is the seat's existing vault entry, if any. */
   function work(claim: ClaimReply, freshSeat: boolean, stored: SeatSecret | null | undefined): void {
     const { seatId, secret } = claim;
     let kept: SeatSecret = { ...stored, seatId, secret, code: claim.code };
@@ -86,7 +86,7 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
       onChange: store.touch,
       async openDisk(name, wipe) {
         await isKept;
-        // A disk without a name is of a version that gave a seat only one.
+        // A disk with no id comes from a version in which each seat had only one.
         if (kept.disk !== undefined && name !== kept.disk) await wipe();
         await keep({ disk: name });
       },
@@ -158,7 +158,7 @@ const notJoined = { ...unserved("fail", "SITE_DOWN", "This tab has not joined a 
 
 type PageEvents = {
   readonly onHide: () => void;
-  /** The page came back from the back-forward cache, with everything it had closed. */
+  /** The page was restored from the back-forward cache, and its connections are closed. */
   readonly onReturn: () => void;
   readonly onVisibility: (hidden: boolean) => void;
 };
@@ -176,7 +176,7 @@ function watchPage({ onHide, onReturn, onVisibility }: PageEvents): () => void {
   };
 }
 
-/** The seat that this page's address names: `#seat=…`. It is an id, never a secret. */
+/** The seat id from `#seat=…`. The secret is never in the URL. */
 function readSeatFragment(): string | null {
   const named = new URLSearchParams(window.location.hash.slice(1)).get("seat");
   // Chat and mail programs append punctuation from the surrounding sentence.

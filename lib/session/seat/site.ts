@@ -17,9 +17,9 @@ import { createPeerMaker } from "./ice-servers";
 import type { SeatNews } from "./news";
 import { createTabSite, type TabSite } from "./tab-site";
 
-/** The site of a claimed seat: it starts once the server has said what is in force. */
+/** The site that a seat runs during one assignment, across crashes and restarts. */
 export type SeatSite = {
-  /** What the server says that concerns the site. */
+  /** Connection event handlers. */
   readonly hears: Pick<
     ConnectionEvents,
     "onPeers" | "onFaults" | "onSignal" | "onInspect" | "onCoordination"
@@ -27,7 +27,7 @@ export type SeatSite = {
   /** Null until the site has started for the first time. */
   readonly process: () => SiteProcess<TabSite> | null;
   readonly recorder: () => Recorder | null;
-  /** False while the page is still busy with having started it. */
+  /** False while start-up work still keeps the event loop busy. */
   readonly isCalm: () => boolean;
   /** Since when an injected fault has isolated the site, on the page's clock; null if none does. */
   readonly isolatedSince: () => number | null;
@@ -40,19 +40,19 @@ export type SeatSiteOptions = {
   readonly claim: SiteClaim;
   readonly connection: SeatConnection;
   readonly news: SeatNews;
-  /** The journal was damaged. Resolves once nobody counts on what it held. */
+  /** Reports a corrupt journal. Resolves once the coordinator no longer relies on its contents. */
   readonly tellDiskLost: () => Promise<void>;
-  /** Resolves when this browser has the disk of that name and no other; `wipe` loses what is there. */
+  /** Switches to the disk with this id, calling `wipe` if the browser holds a different one. */
   readonly openDisk: (disk: string, wipe: () => Promise<void>) => Promise<void>;
   readonly onOver: (why: OverReason) => void;
-  /** The site has started, and its page keeps up. */
+  /** The site has started and the page is responsive. */
   readonly onCalm: () => void;
   readonly onChange: () => void;
 };
 
 /**
- * The site starts once the server has said which faults are in force and what time it is, so that it
- * never serves outside of them.
+ * Starts the site only once the fault state has arrived and the clock is synced, so that it never serves without
+ * them.
  */
 export function createSeatSite(options: SeatSiteOptions): SeatSite {
   const { claim, connection, news } = options;
@@ -199,16 +199,16 @@ function startRecorder(
 }
 
 const beatMs = 50;
-/** A beat that comes later than this found the page busy. */
+/** A tick that is later than this means that the event loop was busy. */
 const lateMs = 40;
-/** After so many punctual beats in a row the page counts as calm. */
+/** This many consecutive punctual ticks make the page responsive. */
 const calmBeats = 6;
-/** After this long it counts as calm in any case, so that a slow phone does not hold up the act. */
+/** Stop waiting after this long, so that a slow phone does not hold up the act. */
 const patienceMs = 5_000;
 
 /**
- * Calls `onCalm` once the page keeps up with the clock. A tab that has just started its site is busy with that and with
- * all its first links: whoever asks it for something then waits in a queue of seconds. Returns what stops the watch.
+ * Calls back once event loop lag has settled. Starting a site and its links can otherwise delay requests by seconds.
+ * Returns a cancel function.
  */
 export function untilCalm(timing: Timing, onCalm: () => void): () => void {
   const sinceMs = timing.now();

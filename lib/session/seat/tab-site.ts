@@ -22,7 +22,7 @@ type TabSiteOptions = {
   readonly claim: SiteClaim;
   readonly incarnation: number;
   readonly journal: Journal;
-  /** What the journal held. */
+  /** The records recovered from the journal. */
   readonly records: readonly JournalRecord[];
   readonly recorder: Recorder;
   readonly connection: SeatConnection;
@@ -42,7 +42,7 @@ export type TabSite = Omit<LinkedSite, "start"> & {
   readonly takeRates: () => ReadonlyMap<SiteId, LinkRate>;
 };
 
-/** Puts one incarnation together. Nothing runs before `start`. */
+/** Wires one incarnation to the browser's disk, clock and network. Nothing runs before `start`. */
 export function createTabSite(options: TabSiteOptions): TabSite {
   const { claim, connection, incarnation, journal, makePeerConnection, records, recorder } = options;
   const { onChange, onDropped, onStopped } = options;
@@ -101,11 +101,11 @@ export function createTabSite(options: TabSiteOptions): TabSite {
       if (document.hidden) runtime.visibility(true);
       connection.openSite();
     },
-    /** A tab that leaves says so, and leaves the connection to the server to its owner. */
+    /** On `leave` the site announces its departure, and the caller closes the server connection. */
     stop(how) {
       gate.close();
       if (how === "leave") {
-        // Some browsers report a page as hidden before they close it. Its site would pass for asleep, and it is gone.
+        // Some browsers mark a page hidden before closing it, which would make the site look asleep rather than gone.
         runtime.visibility(false);
         keepPages(claim, page.state());
       }
@@ -131,10 +131,10 @@ function createNextTask(): (run: () => void) => void {
   };
 }
 
-/** What the coordinator says, in order, each view once the parts of the engine that it needs are here. */
+/** Delivers coordinator messages in order, holding back a view until the engine modules that it needs have loaded. */
 type PartsGate = {
   readonly pass: (message: CoordinatorToSite) => void;
-  /** Nothing passes any more. */
+  /** Held-back messages will not be delivered. */
   readonly close: () => void;
 };
 

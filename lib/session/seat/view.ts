@@ -24,7 +24,7 @@ type SeatViewParts = {
 
 const noPage: SharedPageView = { ready: false, text: "", lwwText: "", editors: [] };
 
-/** What a seat's page is drawn from, put together from its parts; null while its first site starts. */
+/** Builds the seat page's view model. Null until its site has started. */
 export function seatViewOf(parts: SeatViewParts): RunningSeat | null {
   const { claim, news, here, clock } = parts;
   const picture = news.picture();
@@ -99,7 +99,7 @@ export function whyNoWrite(
   return engine;
 }
 
-/** What the act under way asks of the seat of a city; null while there is none. */
+/** The current act as it applies to this city, or null. */
 function actOf(city: SiteId, pod: SeatPod | null, news: SeatNews): SeatAct | null {
   const { answer, tried } = news.word();
   const act = news.picture()?.lesson?.act ?? null;
@@ -113,17 +113,17 @@ function actOf(city: SiteId, pod: SeatPod | null, news: SeatNews): SeatAct | nul
   };
 }
 
-/** How the members of a view are compared, by name and at any depth; all others member by member. */
+/** Comparison overrides by property name, at any depth. Other properties are compared deeply. */
 const compared: ReadonlyMap<string, "never" | "by identity"> = new Map([
   // Gauges, which move with every heartbeat.
   ...["clock", "rttMs", "silentMs", "leaseUntilMono"].map((name) => [name, "never"] as const),
-  // Worked out when they are read. They change with `seen`.
+  // Computed lazily. They change only when `seen` does.
   ...["merges", "receipts", "versions"].map((name) => [name, "never"] as const),
   // Large, and replaced whenever they change.
   ...["keys", "ops", "story"].map((name) => [name, "by identity"] as const),
 ]);
 
-/** False where only gauges have moved: a site handles ten heartbeats a second and more while nothing happens. */
+/** False if only gauges changed, since even an idle site handles ten or more heartbeats a second. */
 export function isNews(shown: SeatView, built: SeatView): boolean {
   return differ(shown, built);
 }

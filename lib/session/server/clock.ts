@@ -1,6 +1,6 @@
 import type { Now } from "../../engine/types";
 
-/** One answer of the server to "what time is it?"; `sent` and `received` are readings of `raw`. */
+/** A reading of the server's wall clock. `sent` and `received` are local `raw` times. */
 export type ClockSample = {
   readonly sent: number;
   readonly received: number;
@@ -9,18 +9,18 @@ export type ClockSample = {
 
 /** The clocks of one site: what the engine sees, and what the observer sees. All in ms. */
 export type SiteClock = {
-  /** Monotonic, counts sleep, free of injected drift: for samples and time-outs of the page itself. */
+  /** Monotonic time that includes sleep but not injected drift. For clock samples and the page's own timeouts. */
   readonly raw: () => number;
   /** What the engine's inputs carry, with the injected skew and drift. */
   readonly now: () => Now;
-  /** The observer's clock: the server's wall clock, and how wrong the estimate may be. */
+  /** The observer's clock: the estimated server time and its error bound. */
   readonly observed: () => { readonly wallMs: number; readonly errMs: number };
   readonly sample: (sample: ClockSample) => void;
-  /** Another server answers now: forget what the last one said. */
+  /** Discards the samples, since a new connection may reach a different server. */
   readonly resync: () => void;
   readonly synced: () => boolean;
   readonly setCondition: (condition: { readonly skewMs: number; readonly driftPpm: number }) => void;
-  /** How far the laptop's own clock is from the server's, the error of that, and the injected skew now. */
+  /** The device clock's offset from the server, its error bound, and the current injected skew. */
   readonly info: () => { readonly offsetMs: number; readonly errMs: number; readonly skewMs: number };
 };
 
@@ -30,7 +30,7 @@ export const platformReadings: Readings = {
   dateNow: () => Date.now(),
 };
 
-/** The monotonic clock may stand still while a laptop sleeps; a wall clock this far ahead proves it did. */
+/** The monotonic clock may stop during sleep. If the wall clock gains this much on it, assume that it did. */
 const sleepMs = 250;
 const samplesKept = 12;
 /** The error claimed before any sample. */

@@ -61,12 +61,12 @@ const edgeSchema = z.object({ opId: z.string(), session: z.string(), op: z.unkno
 export type Peers = z.infer<typeof peersSchema>;
 export type OverReason = z.infer<typeof overSchema>;
 
-/** What the server says to a seat. Everything has been checked. */
+/** Handlers for the server's messages to a seat. Payloads are validated unless typed `unknown`. */
 export type ConnectionEvents = {
   /** `sinceMs` is on the page's clock: a dead connection may be noticed seconds after its last packet. */
   readonly onServer: (connected: boolean, sinceMs: number) => void;
   readonly onVersion: (version: unknown) => void;
-  /** The server refuses this seat for good; it will not be asked again. */
+  /** The server has permanently rejected this seat. There are no retries. */
   readonly onRefused: (error: ApiError) => void;
   readonly onPicture: (picture: SeatPicture) => void;
   readonly onTimeline: (events: readonly TraceEvent[]) => void;
@@ -83,33 +83,36 @@ export type ConnectionEvents = {
   readonly onBad: (name: string) => void;
 };
 
-/** A seat's connection: the control plane always, coordination and edge while its site runs. */
+/**
+ * A seat's sockets: the control plane always, and the coordination and edge planes while its site runs. Requests
+ * resolve to null if they get no valid reply in time.
+ */
 export type Connection = {
   readonly open: () => void;
-  /** The site's process starts: coordinator and edge may reach it. */
+  /** Connects the coordination and edge planes. */
   readonly openSite: () => void;
-  /** The site's process is gone, the page is not. */
+  /** Disconnects them, leaving the control plane open. */
   readonly closeSite: () => void;
   readonly coordinate: (message: SiteToCoordinator) => void;
   readonly signal: (signal: SignalTo) => void;
   readonly report: (report: SeatReport) => void;
-  /** Names this connection among those of the page; null while there is none. */
+  /** The control socket's id, which changes on reconnection. Null while disconnected. */
   readonly line: () => string | null;
   readonly trace: LabClientEvents["trace"];
-  /** Number of the last trace event of this site that the server holds; null where it did not answer in time. */
+  /** The number of this site's last trace event that the server has stored. */
   readonly askStored: (pod: PodId) => Promise<number | null>;
   /** Uploads events of a finished act; resolves to the last number that the server has. */
   readonly lateTrace: (pod: PodId, batch: readonly RecordedEvent[]) => Promise<number | null>;
   readonly missedAct: (pod: PodId) => Promise<{ readonly act: MissedAct | null } | null>;
   readonly assist: LabClientEvents["assist"];
   readonly incarnate: () => Promise<number | null>;
-  /** Asks that this site be let back in; null where nobody answered. */
+  /** Requests that this site rejoin the cluster. */
   readonly rejoin: () => Promise<{ readonly refused: string | null } | null>;
-  /** Tells that this site's disk is lost; true once the server has heard it. */
+  /** Resolves to true once the server has acknowledged the report. */
   readonly tellDiskLost: () => Promise<true | null>;
-  /** Runs an operation of this seat as a customer of its pod; null where nobody answered. */
+  /** Runs a client operation through the server. */
   readonly run: (request: CustomerRequest) => Promise<Outcome | null>;
-  /** Answers the act's question; null where nobody heard it. */
+  /** Submits a prediction. */
   readonly answer: (act: string, index: number) => Promise<boolean | null>;
   readonly tried: (act: string, tried: Tried) => Promise<boolean | null>;
   readonly askClock: () => Promise<number | null>;
@@ -118,7 +121,7 @@ export type Connection = {
 };
 
 const ackMs = 3_000;
-/** An operation is answered within its own timeout, which is longer than that of a question. */
+/** Longer than `ackMs`, to cover the operation's own timeout. */
 const runMs = 6_000;
 const missedReplySchema = z.object({ act: z.nullable(missedActSchema) });
 const rejoinSchema = z.object({ refused: z.nullable(z.string()) });

@@ -19,7 +19,7 @@ import { checked, openManager, openPlane, refusalOf } from "./plane";
 import { followUpgrade } from "./upgrade";
 
 const timelineKept = 500;
-/** The server answers within 2 s; this is when its silence is called one. */
+/** The server normally replies within 2 s. */
 const commandMs = 5_000;
 const timelineSchema = z.object({
   pod: podIdSchema,
@@ -42,7 +42,7 @@ const away: ApiError = {
   message: "The lab server is unreachable, so the command was not run.",
 };
 
-/** What the console (with the lab's key) or the screen (without) holds of a lab. Create one per page. */
+/** A live connection to a lab for the console (with the lab's key) or the projector (without). Create one per page. */
 export function createLabClient(options: { readonly code: string; readonly key?: string }): LabClient {
   let view: LabView = { phase: "connecting" };
   let timeline: Readonly<Record<string, readonly TraceEvent[]>> = {};
@@ -117,8 +117,7 @@ export function createLabClient(options: { readonly code: string; readonly key?:
 }
 
 /**
- * Adds what is new, in the order of time: tabs tell their events in batches, and the server tells
- * everything recent again whenever this page connects.
+ * Merges new events in time order. Tabs upload in batches, and the server resends recent events on every connection.
  */
 function withEvents(old: readonly TraceEvent[], events: readonly TraceEvent[]): readonly TraceEvent[] {
   const known = new Set(old.map(eventName));
@@ -137,6 +136,6 @@ function ignore(): void {}
 function authOf({ code, key }: { readonly code: string; readonly key?: string }): SocketAuth {
   const proof = key === undefined ? { as: "screen", code } : { as: "console", code, key };
   const known = socketAuthSchema.safeParse(proof);
-  // A malformed code or key is sent all the same: the server's refusal has the words for it.
+  // Send a malformed code or key anyway, so that the server supplies the error message.
   return known.success ? known.data : (proof as SocketAuth);
 }

@@ -5,7 +5,7 @@ import { type ApiError, planes, type SocketAuth } from "../../protocol/lab/wire"
 import { apiErrorSchema, isPassing } from "../disk/claim";
 import { tabMemory } from "../disk/tab-memory";
 
-/** What this tab has found out of its network, a reload before included. */
+/** Remembers across reloads whether this network silently drops WebSockets. */
 export const network: Network = {
   get swallowsWebSockets() {
     return tabMemory.find("websocket") === "swallowed";
@@ -20,10 +20,10 @@ export function openManager(lab: string): Manager {
   return createManager(window.location.origin, { lab, network });
 }
 
-/** A refusal that passes by itself is followed by another try after this. */
+/** Delay before reconnecting after a transient rejection. */
 const refusedMs = 1_000;
 
-/** Opens one plane on a connection; `auth` is asked at every (re)connect, since incarnations rise. */
+/** Opens one plane's socket. `auth` is called on every connection attempt, since the incarnation changes. */
 export function openPlane<Heard extends EventsMap, Said extends EventsMap>(
   manager: Manager,
   plane: keyof typeof planes,
@@ -34,7 +34,7 @@ export function openPlane<Heard extends EventsMap, Said extends EventsMap>(
   return socket as unknown as Socket<Heard, Said>;
 }
 
-/** Socket.IO tries again after a lost connection, not after a refusal. */
+/** Socket.IO retries after a lost connection, but not after a rejection. */
 export function comeBackWhenRefused(socket: Socket): void {
   socket.on("connect_error", (error) => {
     const refusal = refusalOf(error);
@@ -44,13 +44,13 @@ export function comeBackWhenRefused(socket: Socket): void {
 
 type EventsMap = Readonly<Record<string, (...args: never[]) => void>>;
 
-/** The server's reason for refusing a connection; null where it only could not be reached. */
+/** The server's reason for rejecting a connection, or null for a transport error. */
 export function refusalOf(error: Error & { readonly data?: unknown }): ApiError | null {
   const refusal = apiErrorSchema.safeParse(error.data);
   return refusal.success ? refusal.data : null;
 }
 
-/** Runs `use` with what arrived if it is what it should be, else counts it under `name`. */
+/** Calls `use` with the parsed value, or `onBad` if it does not match the schema. */
 export function checked<T>(
   schema: z.ZodMiniType<T>,
   value: unknown,

@@ -19,11 +19,10 @@ import { createPeerMaker } from "../seat/ice-servers";
 import type { Store } from "../view-model";
 import { checked, openManager } from "./plane";
 
-/** What the room check knows now. */
 type RoomCheckView =
   | { readonly phase: "connecting" }
   | { readonly phase: "unreached" }
-  /** As many devices as are needed are there; this one comes in when one of them leaves. */
+  /** The room is at its device limit. This device joins when another leaves. */
   | { readonly phase: "full" }
   | { readonly phase: "open"; readonly room: Room };
 export type RoomCheck = { readonly store: Store<RoomCheckView>; readonly close: () => void };
@@ -31,10 +30,10 @@ export type RoomCheck = { readonly store: Store<RoomCheckView>; readonly close: 
 type RoomSocket = Socket<RoomServerEvents, RoomClientEvents>;
 
 const measureEveryMs = 1_000;
-/** Whoever had no place, or was put out, asks for one so often. */
+/** Reconnection delay after the server has turned this device away. */
 const askAgainMs = 2_000;
 
-/** Joins the other devices of this network, tries every way to each of them, and tells all what it found. */
+/** Joins the room check, probes the direct and relayed paths to every other device, and publishes the results. */
 export function createRoomCheck(kind: DeviceFound["kind"]): RoomCheck {
   const manager = openManager(roomCheckLab);
   const socket = manager.socket(roomCheckPlane) as unknown as RoomSocket;
@@ -42,7 +41,7 @@ export function createRoomCheck(kind: DeviceFound["kind"]): RoomCheck {
   const permits = createPermits(timing);
   const trials = new Map<string, Trial>();
   const clock = createClockGap(socket);
-  // Before the store, which looks at it at once.
+  // Declared before the store, which reads it immediately.
   let view: RoomCheckView = { phase: "connecting" };
   const store = createPacedStore<RoomCheckView>(() => view);
 
@@ -53,7 +52,7 @@ export function createRoomCheck(kind: DeviceFound["kind"]): RoomCheck {
 
   let cancelAsking = (): void => undefined;
   function left(reason: string): void {
-    // With its name in the room this device loses what it had begun with the others.
+    // The device gets a new id when it reconnects, so its probes are obsolete.
     keepTrials([]);
     const isPutOut = reason === "io server disconnect";
     if (isPutOut) cancelAsking = timing.after(askAgainMs, () => socket.connect());
@@ -114,7 +113,7 @@ export function createRoomCheck(kind: DeviceFound["kind"]): RoomCheck {
   };
 }
 
-/** What makes no sense is another version's; the next picture of the room follows soon. */
+/** An invalid message comes from another version. The next room update follows soon. */
 const ignored = () => undefined;
 
 function carrierOf(manager: Manager): DeviceFound["socket"] {
@@ -131,7 +130,7 @@ function pageTiming(): Timing {
   };
 }
 
-/** How far this device's clock is ahead of the server's: the sample with the shortest way counts. */
+/** Estimates how far this device's clock is ahead of the server's, from the sample with the shortest round trip. */
 function createClockGap(socket: RoomSocket) {
   let best: { readonly roundMs: number; readonly aheadMs: number } | null = null;
   return {
@@ -147,15 +146,15 @@ function createClockGap(socket: RoomSocket) {
   };
 }
 
-/** Both ways to one other device: the direct path of a lesson, and through the lab. */
+/** Measures both paths to one device: direct WebRTC, and through the server. */
 type Trial = {
-  /** Asks both ways again, and tells what is known by now. */
+  /** Pings both paths and returns the results so far. */
   readonly measure: () => Omit<PathFound, "to">;
   readonly signal: (signal: Signal) => void;
   readonly close: () => void;
 };
 
-/** A path that has not opened by then is blocked, for all that a class would notice. */
+/** A path that has not opened by then counts as blocked. */
 const patienceMs = 10_000;
 const ping = 1;
 const pong = 2;
@@ -166,7 +165,7 @@ function createTrial(options: {
   readonly iceServers: Room["iceServers"];
   readonly isInitiator: boolean;
   readonly sendSignal: (signal: Signal) => void;
-  /** Knocks at the other device through the lab. */
+  /** Pings the other device through the server. */
   readonly knock: (answered: () => void) => void;
 }): Trial {
   const { timing, isInitiator } = options;
@@ -219,7 +218,7 @@ function createTrial(options: {
   };
 }
 
-/** The middle one of the last answers: a single slow one says little about a network. */
+/** Median of the last seven samples, to ignore outliers. */
 function createMiddle() {
   let last: readonly number[] = [];
   return {

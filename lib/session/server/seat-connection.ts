@@ -4,12 +4,12 @@ import type { ClaimReply, SocketAuth } from "../../protocol/lab/wire";
 import { createSiteClock, platformReadings, type SiteClock } from "./clock";
 import { type Connection, type ConnectionEvents, createConnection } from "./connection";
 
-/** A claimed seat's connection to the server, with the time that it keeps. It outlives every site of the seat. */
+/** A seat's server connection, synced clock and timers. It outlives the seat's individual sites. */
 export type SeatConnection = Connection & {
-  /** As whom the seat connects: with every start of its site as a newer incarnation. */
+  /** The current credentials. The incarnation increases each time the site starts. */
   readonly auth: () => SocketAuth & { readonly as: "seat" };
   readonly setIncarnation: (incarnation: number) => void;
-  /** Asks again until there is an answer: the server may be away for a while. */
+  /** Retries a request until it returns non-null, to ride out server outages. */
   readonly untilAnswered: <T>(ask: () => Promise<T | null>) => Promise<T>;
   readonly clock: SiteClock;
   /** Compares the clock with the server's now. */
@@ -61,7 +61,7 @@ export function createSeatConnection(claim: ClaimReply, events: ConnectionEvents
 
 /** Keeps a site's clock in step with the server's. */
 type ClockSync = {
-  /** Takes several samples now: the page has just connected or woken up. */
+  /** Takes several samples at once, after connecting or waking up. */
   readonly burst: () => Promise<void>;
   readonly close: () => void;
 };
@@ -69,7 +69,7 @@ type ClockSync = {
 const samplesInBurst = 5;
 const everyMs = 10_000;
 
-/** `ask` is one question to the server; null where it did not answer. */
+/** `ask` fetches the server's time, or null if there is no reply. */
 function createClockSync(clock: SiteClock, ask: () => Promise<number | null>, timing: Timing): ClockSync {
   let closed = false;
 
@@ -91,7 +91,7 @@ function createClockSync(clock: SiteClock, ask: () => Promise<number | null>, ti
   };
 }
 
-/** The whole Worker: one alarm clock. What is due is done by the page, so a hung page still goes silent. */
+/** The Worker only wakes the page. Callbacks run on the main thread, so a hung page still stops its heartbeats. */
 const workerSource = `
 let alarm;
 onmessage = ({ data: ms }) => {
@@ -105,10 +105,9 @@ type WorkerTiming = Timing & { readonly close: () => void };
 type Timer = { readonly at: number; readonly n: number; run: (() => void) | null };
 
 /**
- * Timers that a hidden tab does not slow down: a Worker (from a blob, so that the CSP needs no more
- * than `worker-src blob:`) wakes the page for the earliest of them. Only an earlier one than that
- * costs a message: almost every timer is a deadline that is cancelled long before it is due. Where
- * no Worker can be had, the page's own timers serve.
+ * Timers that avoid background tab throttling: a Worker wakes the page for the earliest one. It is created from a
+ * blob, so the CSP needs only `worker-src blob:`. It is messaged only when the wake-up moves earlier, since most
+ * timers are deadlines that get cancelled. Falls back to `setTimeout` without a Worker.
  */
 export function createWorkerTiming(now: () => number): WorkerTiming {
   const timers = createHeap<Timer>((a, b) => a.at < b.at || (a.at === b.at && a.n < b.n));
@@ -119,7 +118,7 @@ export function createWorkerTiming(now: () => number): WorkerTiming {
 
   if (worker !== null) {
     worker.onmessage = wake;
-    // A policy may forbid the Worker only after it was made; then the page's own timers take over.
+    // A CSP violation may surface only after construction. Fall back to `setTimeout`.
     worker.onerror = () => {
       worker = null;
       wakeAt = Number.POSITIVE_INFINITY;
@@ -127,7 +126,7 @@ export function createWorkerTiming(now: () => number): WorkerTiming {
     };
   }
 
-  /** The first timer that still stands. */
+  /** The earliest timer that has not been cancelled. */
   function first(): Timer | undefined {
     while (timers.peek()?.run === null) timers.pop();
     return timers.peek();
@@ -142,7 +141,7 @@ export function createWorkerTiming(now: () => number): WorkerTiming {
     else worker.postMessage(ms);
   }
 
-  /** Runs what is due; what that asks for anew waits for another turn, even where it is due at once. */
+  /** Runs the due timers. Any that they schedule wait for the next wake-up, even if already due. */
   function wake(): void {
     if (closed) return;
     wakeAt = Number.POSITIVE_INFINITY;

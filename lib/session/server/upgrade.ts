@@ -8,9 +8,8 @@ import { tabMemory } from "../disk/tab-memory";
 const youngMs = 10_000;
 
 /**
- * Reloads this page when the server's version is not the page's. Their messages may differ, as may those of old and
- * new tabs, and code that this page has not loaded yet is gone from the server. The page keeps its seat, its disk and
- * what is typed in its fields. `afterMs`: the tabs of a pod reload one after another, as in any rolling upgrade.
+ * Reloads the page if the server runs a different version, since the protocol may differ and the old lazy chunks are
+ * gone. The seat, disk and unsent input survive. `afterMs` staggers a pod's tabs for a rolling upgrade.
  */
 export function followUpgrade(
   served: unknown,
@@ -22,7 +21,7 @@ export function followUpgrade(
     return;
   }
   const reload = () => {
-    // While the server is away there is no page to load. It tells its version again when it is back.
+    // A reload would fail while the server is down. It resends its version on reconnection.
     if (!isConnected()) return;
     keepDrafts();
     window.location.reload();
@@ -30,22 +29,22 @@ export function followUpgrade(
   setTimeout(reload, Math.max(afterMs, youngMs - performance.now()));
 }
 
-/** A text that somebody has typed and not sent yet, by the name of its field. */
+/** Unsent input, as [field name, text] pairs. */
 const draftsSchema = z.array(z.tuple([z.string(), z.string()]));
 
 const slot = "drafts";
 const fields = 'input:not([type]), input[type="text"]';
-/** Fields come with the parts of a page, one after the other. */
+/** Fields appear gradually as the page's components load. */
 const lookEveryMs = 250;
 const looks = 80;
 
-/** Keeps what stands in this page's fields for the page that is loaded in its place. */
+/** Stores the text fields' contents across the reload. */
 function keepDrafts(): void {
   const drafts = present().flatMap((field) => (field.value === "" ? [] : [[nameOf(field), field.value]]));
   tabMemory.keep(slot, JSON.stringify(drafts));
 }
 
-/** Puts it back, each text once its field is there, unless somebody has typed into that since. */
+/** Restores each draft once its field appears, unless that field has the focus. */
 function giveDraftsBack(): void {
   let drafts = taken();
   let left = looks;
@@ -70,7 +69,7 @@ function nameOf(field: HTMLInputElement): string {
   return field.labels?.[0]?.textContent ?? field.getAttribute("aria-label") ?? field.name;
 }
 
-/** As a person would: React hears of a value only where the element's own setter is used. */
+/** React notices the change only if the value is set through the native setter. */
 function type(field: HTMLInputElement, text: string): void {
   Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, "value")?.set?.call(field, text);
   field.dispatchEvent(new Event("input", { bubbles: true }));

@@ -2,7 +2,7 @@ import type { SiteMesh } from "@/lib/net/mesh";
 import { linkContract } from "../../contract/link-suite";
 import { openPageWorld } from "./page-world";
 
-/** No relay: what passes here passed over a peer connection. */
+/** The relay is disabled, so all traffic must use WebRTC. */
 linkContract("WebRTC", async () => {
   const page = openPageWorld({ signals: true, relay: false });
   const meshes: SiteMesh[] = [];

@@ -61,12 +61,12 @@ async function directPair(
   const b = join(page, pune);
   introduce(a, b);
   await until("the path is direct", () => isDirect(a) && isDirect(b));
-  // A channel may be open a moment before its connection says that it is connected.
+  // A channel can open just before its connection reports "connected".
   await until("both ends say so", () => openConnections(page) === 2);
   return { page, a, b };
 }
 
-test("a pair works over the relay at once and upgrades under load without losing or swapping a message", async () => {
+test("a link starts on the relay and upgrades under load without loss or reordering", async () => {
   const page = openPageWorld({ signals: false, relay: true });
   const a = join(page, lima);
   const b = join(page, pune);
@@ -93,7 +93,7 @@ test("a pair works over the relay at once and upgrades under load without losing
   expect(a.statuses.lastIndexOf("connecting")).toBe(0);
 });
 
-test("when the connection dies in the middle, the relay takes over, and nothing is lost", async () => {
+test("falls back to the relay without loss when the peer connection closes mid-stream", async () => {
   const { page, a, b } = await directPair({ signals: true, relay: true });
   page.wires.signals = false;
   const count = 400;
@@ -112,7 +112,7 @@ test("when the connection dies in the middle, the relay takes over, and nothing 
   await until("the direct path is rebuilt", () => isDirect(a) && isDirect(b));
 });
 
-test("a cut leaves the channel open; a pulled cable closes it, and none is made until it is plugged in", async () => {
+test("a cut leaves the channel open, and a pulled cable closes it until plugged back in", async () => {
   const { page, a, b } = await directPair();
   for (const end of [a, b]) end.mesh.setFaults(faultsOn(1, { cut: true }, { cut: true }));
   a.mesh.send(pune, "stream", "engine", text("lost"));
@@ -130,7 +130,7 @@ test("a cut leaves the channel open; a pulled cable closes it, and none is made 
   expect(words(b)).toEqual(["plugged"]);
 });
 
-test("an answerer that comes late asks, and gets the offer it missed without another connection", async () => {
+test("a late answerer requests the missed offer without an extra connection", async () => {
   const page = openPageWorld({ signals: true, relay: false });
   const a = join(page, lima);
   a.mesh.setPeers([{ site: pune, incarnation: 1 }]);
@@ -141,7 +141,7 @@ test("an answerer that comes late asks, and gets the offer it missed without ano
   expect(page.connections).toHaveLength(2);
 });
 
-test("where no signal ever gets through, the link says why, and stays on the relay", async () => {
+test("stays on the relay and reports why when signalling fails", async () => {
   const page = openPageWorld({ signals: false, relay: true });
   const a = join(page, lima);
   const b = join(page, pune);
@@ -167,7 +167,7 @@ test("twelve sites joining at once are fully and directly connected", async () =
   await until("it arrives", () => last !== undefined && words(last)[0] === "hello");
 });
 
-test("a peer that is missing from the list for a moment keeps its connection, and is reported when it is back", async () => {
+test("a peer briefly missing from the peer list keeps its connection and is reported on return", async () => {
   const { page, a, b } = await directPair();
   const made = page.connections.length;
   const before = a.statuses.length;
@@ -184,7 +184,7 @@ test("a peer that is missing from the list for a moment keeps its connection, an
   );
 });
 
-test("closing a mesh closes its connections before it returns, and the other side knows without waiting for silence", async () => {
+test("closing a mesh closes its connections synchronously, and the peer notices without a timeout", async () => {
   const { page, a, b } = await directPair();
   page.stopTime();
   a.mesh.close();
@@ -192,7 +192,7 @@ test("closing a mesh closes its connections before it returns, and the other sid
   await until("the other side knows", () => statusAt(b) === "connecting");
 });
 
-test("hostile bytes on open channels are counted by name and hurt nobody", async () => {
+test("malformed frames are dropped and counted, and valid frames still arrive", async () => {
   const page = openPageWorld({ signals: true, relay: false });
   const b = join(page, pune);
   const rogue: RTCDataChannel[] = [];
@@ -232,7 +232,7 @@ test("hostile bytes on open channels are counted by name and hurt nobody", async
   await until("it is open", () => isDirect(b));
   clearInterval(signals);
   expect(connection).not.toBeNull();
-  // On a busy machine the first try may have been given up, and its channels with it.
+  // On a busy machine, the first attempt and its channels may have been abandoned.
   const stream = rogue.find(({ label, readyState }) => label === "stream" && readyState === "open");
   stream?.send("text");
   stream?.send(new Uint8Array(5));

@@ -17,7 +17,7 @@ afterEach(() => {
   tabs = [];
 });
 
-/** Tabs joined over peer connections, with the relay below them until those are open. */
+/** Connects one tab per city and waits until all links are direct. */
 async function openTabs(cities: readonly string[]): Promise<void> {
   const world = openPageWorld({ signals: true, relay: true });
   for (const [index, city] of cities.entries()) {
@@ -73,7 +73,7 @@ function setFaults(
 const texts = () => tabs.map(({ page }) => page.text());
 const agree = (length: number) => new Set(texts()).size === 1 && texts()[0]?.length === length;
 
-test("over peer connections, forty rounds of cutting or pulling, writing and healing all converge", async () => {
+test("the shared page converges over WebRTC in 40 rounds of link faults, edits and healing", async () => {
   await openTabs(["Lima", "Osaka", "Pune"]);
   const random = randomStream(5, "rounds");
   let letters = 0;
@@ -92,7 +92,7 @@ test("over peer connections, forty rounds of cutting or pulling, writing and hea
   expect(new Set(texts()).size).toBe(1);
 });
 
-test("a paste of 1 MB crosses a link that is pulled and plugged in the middle of it", async () => {
+test("a 1 MB paste survives a link being pulled and plugged in mid-transfer", async () => {
   await openTabs(["Lima", "Pune"]);
   const paste = "0123456789abcdef".repeat(65_536);
   tabs[0]?.page.document.text.insert(0, paste);

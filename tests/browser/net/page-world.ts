@@ -5,10 +5,10 @@ import type { OpenRelay, RelayEvents } from "@/lib/net/relay";
 import type { Signal } from "@/lib/protocol/lab/wire";
 import { realTiming } from "../../contract/real-timing";
 
-/** Several meshes in one page: real peer connections, signalling and relay by events of this page. */
+/** Several meshes in one page, with real peer connections and in-memory signalling and relay. */
 export type PageWorld = {
   readonly wires: { signals: boolean; relay: boolean };
-  /** From here on no time passes for the meshes: what they notice now, an event has told them. */
+  /** Freezes the meshes' clock, so that anything they detect is due to an event rather than a timeout. */
   readonly stopTime: () => void;
   /** Every peer connection made so far. */
   readonly connections: RTCPeerConnection[];
@@ -22,7 +22,7 @@ export function iceServers(): RTCIceServer[] {
   return [{ urls: `stun:127.0.0.1:${inject("stunPort")}` }];
 }
 
-/** Opens a page with the wires given; they can be cut and joined while it runs. */
+/** `wires` enables signalling and the relay, and can be changed during a test. */
 export function openPageWorld(wires: { signals: boolean; relay: boolean }): PageWorld {
   const meshes = new Map<string, SiteMesh>();
   const relays = new Map<string, RelayEvents>();

@@ -12,7 +12,7 @@ afterAll(() => rig.close());
 const look = (page: Page) => page.evaluate(() => window.seat.store.get() as RunningSeat);
 const partOf = async (page: Page) => (await look(page)).part;
 
-/** The task of the act, done once as a script does it. */
+/** Votes once through the scripting API. */
 function vote(page: Page): Promise<string> {
   return page.evaluate(async () => {
     const script = window.faultline;
@@ -21,7 +21,7 @@ function vote(page: Page): Promise<string> {
   });
 }
 
-test("tabs wait in the lobby, are one cluster in the act, and whoever comes late is a customer until the next", async () => {
+test("tabs in the lobby form the act's cluster, and a latecomer is a client until the next act", async () => {
   const lab = await rig.createLab({ lesson: "taster" });
   const first = await rig.openSeat(lab.code);
   const second = await rig.openSeat(lab.code);
@@ -56,11 +56,11 @@ test("tabs wait in the lobby, are one cluster in the act, and whoever comes late
     .toEqual(["up", "up"]);
 });
 
-test("a site whose tab is closed stays down, and the student who returns goes on", async () => {
+test("a closed tab's site stays down until the student returns", async () => {
   const lab = await rig.createLab({ lesson: "taster" });
   const pages = [await rig.openSeat(lab.code), await rig.openSeat(lab.code), await rig.openSeat(lab.code)];
   const [first, second, third] = pages as [Page, Page, Page];
-  // Whoever is not connected yet when an act begins comes too late for it.
+  // Only seats that are connected when an act starts become sites.
   for (const page of pages) await expect.poll(async () => (await look(page)).server).toBe("connected");
   await rig.command(lab, { do: "act", id: "room-splits" });
   for (const page of pages) await expect.poll(() => partOf(page)).toBe("site");

@@ -7,12 +7,12 @@ function createRig() {
   const clock = createSiteClock({ performanceNow: () => performanceNow, dateNow: () => dateNow });
   return {
     clock,
-    /** Both clocks of the machine go on. */
+    /** Advances both device clocks. */
     pass: (ms: number) => {
       performanceNow += ms;
       dateNow += ms;
     },
-    /** The laptop is closed: its monotonic clock stands still. */
+    /** Simulates sleep: only the wall clock advances. */
     sleep: (ms: number) => {
       dateNow += ms;
     },
@@ -43,7 +43,7 @@ test("the monotonic clock never goes back, and rounding of the wall clock does n
   expect(clock.now().mono - before).toBeCloseTo(300, 6);
 });
 
-test("the observer's clock follows the answer with the least round trip and claims half of it as error", () => {
+test("the observer's clock uses the sample with the lowest RTT, with an error of RTT/2", () => {
   const { clock, pass } = createRig();
   expect(clock.synced()).toBe(false);
   const sent = clock.raw();
@@ -56,7 +56,7 @@ test("the observer's clock follows the answer with the least round trip and clai
   expect(clock.observed().wallMs).toBe(1_800_000_009_110);
 });
 
-test("injected skew moves the wall clock alone, injected drift both clocks, and never the observer's", () => {
+test("skew affects the wall clock, drift affects both site clocks, and neither affects the observer's", () => {
   const { clock, pass } = createRig();
   const sent = clock.raw();
   clock.sample({ sent, received: sent, wallMs: 1_000_000 });

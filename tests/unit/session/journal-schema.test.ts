@@ -44,7 +44,7 @@ function writtenUnder(preset: string): readonly JournalRecord[] {
   return written;
 }
 
-test("what a site writes to its disk it reads back whole, whatever the preset: votes are not forgotten", () => {
+test("the journal schema preserves every record under every preset, including votes", () => {
   for (const { name } of presets) {
     const written = writtenUnder(name);
     expect(written.length, name).toBeGreaterThan(0);

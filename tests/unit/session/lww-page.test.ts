@@ -33,7 +33,7 @@ function createPod() {
   return { at, texts, walls, cut, bad, sent };
 }
 
-test("a page that nobody has written is offered to whoever comes, and passed on by nobody", () => {
+test("a blank page is offered to peers but not gossiped further", () => {
   const pod = createPod();
   pod.at(pune).offerTo(mumbai);
   pod.at(mumbai).offerTo(pune);
@@ -43,7 +43,7 @@ test("a page that nobody has written is offered to whoever comes, and passed on 
   expect(pod.texts()).toEqual(["first", "first", "first"]);
 });
 
-test("the last writer's text is everywhere", () => {
+test("the last write reaches every site", () => {
   const pod = createPod();
   pod.at(mumbai).write("first");
   pod.walls.pune = 2_000;
@@ -51,7 +51,7 @@ test("the last writer's text is everywhere", () => {
   expect(pod.texts()).toEqual(["second", "second", "second"]);
 });
 
-test("after a partition heals the later wall clock's text is left and the other is gone", () => {
+test("the later timestamp wins after a partition heals", () => {
   const pod = createPod();
   pod.cut.add("mumbai-pune").add("mumbai-delhi");
   pod.walls.mumbai = 3_000;
@@ -65,14 +65,14 @@ test("after a partition heals the later wall clock's text is left and the other 
   expect(pod.texts()).toEqual(["from mumbai", "from mumbai", "from mumbai"]);
 });
 
-test("a text travels round a single cut link", () => {
+test("gossip routes around a single cut link", () => {
   const pod = createPod();
   pod.cut.add("mumbai-delhi");
   pod.at(mumbai).write("round");
   expect(pod.texts()).toEqual(["round", "round", "round"]);
 });
 
-test("nonsense, oversized texts and stamps from the far future change nothing and are counted", () => {
+test("malformed, oversized and far-future updates are dropped and counted", () => {
   const pod = createPod();
   const say = (value: unknown) =>
     pod.at(pune).receive(mumbai, new TextEncoder().encode(JSON.stringify(value)));
@@ -84,12 +84,12 @@ test("nonsense, oversized texts and stamps from the far future change nothing an
   expect(pod.bad).toEqual(["PAGE", "PAGE", "PAGE", "PAGE"]);
 });
 
-test("a text longer than a page is left out whole, never cut", () => {
+test("oversized text is rejected rather than truncated", () => {
   const pod = createPod();
   pod.at(pune).write("as it was");
   pod.at(pune).write("x".repeat(limits.pageChars + 1));
   expect(pod.texts()).toEqual(["as it was", "as it was", "as it was"]);
-  // Three bytes a letter still fit one frame.
+  // A full page of three-byte characters still fits in one frame.
   const full = "字".repeat(limits.pageChars);
   pod.at(pune).write(full);
   expect(pod.texts()).toEqual([full, full, full]);

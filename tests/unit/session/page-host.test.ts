@@ -9,7 +9,7 @@ function openHost(clientId: number) {
   });
 }
 
-test("what was typed into both shared pages is in the tab's next page, unless the data began anew", async () => {
+test("both shared pages survive a reload unless the generation has changed", async () => {
   const before = openHost(1);
   before.open();
   await expect.poll(() => before.view().ready).toBe(true);

@@ -8,7 +8,7 @@ import type { LabStore } from "../../../server/store/lab-store";
 import { headlessShell } from "../../find-chromium";
 import { createMemoryStore } from "../../server/memory-store";
 
-/** The least page that holds a seat: no Next, no React, the same session code. */
+/** A minimal page that runs the real session code without Next or React. */
 const seatPage = `
   import { createSeat } from "./lib/session/seat/seat";
   import { installSeatScript } from "./lib/session/scripting";
@@ -17,7 +17,7 @@ const seatPage = `
   installSeatScript(seat);
 `;
 
-/** What the page holds, as the tests reach it. */
+/** Exposes the seat to the tests. */
 declare global {
   interface Window {
     seat: Seat;
@@ -31,7 +31,7 @@ export type Rig = {
   readonly command: (lab: { code: string; key: string }, body: object) => Promise<{ unreached: string[] }>;
   /** Deletes the lab as its console does. */
   readonly endLab: (lab: { code: string; key: string }) => Promise<void>;
-  /** Opens a seat, by code or at a whole address, and waits until its site runs. */
+  /** Opens a seat by lab code or full URL, and waits until it is running. */
   readonly openSeat: (codeOrUrl: string) => Promise<Page>;
   /** The server stops and starts again on the same port with the same data. */
   readonly restartServer: (whileAway: () => Promise<void>) => Promise<void>;
@@ -95,7 +95,7 @@ export async function ready(page: Page): Promise<void> {
   await page.waitForFunction(() => "seat" in window && window.seat.store.get().phase === "running");
 }
 
-/** Everything the seat's page is drawn from. */
+/** The seat's current view model. */
 export function viewOf(page: Page): Promise<SiteSeat> {
   return page.evaluate(() => window.seat.store.get() as SiteSeat);
 }

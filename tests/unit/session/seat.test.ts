@@ -23,7 +23,7 @@ async function openThree(preset: string) {
   return { lab, pages, first, second, third };
 }
 
-test("three tabs join, link directly, and a write at a replica is everywhere", async () => {
+test("three tabs connect directly, and a write at a replica reaches all of them", async () => {
   const { pages, second } = await openThree("postgres-async");
   expect(await put(second, "x", "A")).toMatchObject({ status: "ok", error: null });
   for (const page of pages) {
@@ -34,7 +34,7 @@ test("three tabs join, link directly, and a write at a replica is everywhere", a
   }
 });
 
-test("the primary's tab is closed: another is primary at once, and the old tab comes back with its disk", async () => {
+test("closing the primary's tab fails over at once, and reopening it resumes the site", async () => {
   const timeoutMs = 60_000;
   const { lab, first, second } = await openThree("postgres-async");
   await rig.command(lab, { do: "configure", cluster: { detector: { timeoutMs } } });
@@ -63,7 +63,7 @@ test("a refresh resumes the same site with its data", async () => {
   await expect.poll(async () => (await stateOf(second)).keys.x).toBe("A");
 });
 
-test("a whole class loads its tabs anew in the same second: every saved write, typed word and place is there", async () => {
+test("seats, acknowledged writes and shared text survive all tabs reloading at once", async () => {
   const { pages, first, second } = await openThree("postgres-sync");
   const places = await Promise.all(pages.map(async (page) => (await viewOf(page)).site));
   await put(first, "x", "A");
@@ -87,7 +87,7 @@ test("a whole class loads its tabs anew in the same second: every saved write, t
   }
 });
 
-test("a duplicated tab gets a seat of its own and the first goes on", async () => {
+test("a duplicated tab gets a new seat, and the original keeps running", async () => {
   const { first } = await openThree("postgres-async");
   const twin = await rig.openSeat(first.url());
   expect((await viewOf(twin)).freshSeat).toBe(true);
@@ -95,7 +95,7 @@ test("a duplicated tab gets a seat of its own and the first goes on", async () =
   expect((await put(first, "x", "A")).status).toBe("ok");
 });
 
-test("a crash keeps or loses the disk, and a restart is a new incarnation that catches up", async () => {
+test("a crashed site catches up after a restart, with or without its disk", async () => {
   const { first, second } = await openThree("postgres-async");
   await put(first, "x", "A");
   for (const disk of ["kept", "lost"] as const) {
@@ -111,7 +111,7 @@ test("a crash keeps or loses the disk, and a restart is a new incarnation that c
   }
 });
 
-test("a cut acts on both pages once its command has answered, survives a refresh, and heals", async () => {
+test("a partition applies by the time its command returns, survives a reload, and heals", async () => {
   const { lab, first, second, third } = await openThree("dynamodb-global-tables");
   const [a, b, c] = [(await viewOf(first)).site, (await viewOf(second)).site, (await viewOf(third)).site];
   const { unreached } = await rig.command(lab, { do: "partition", groups: [[a], [b, c]] });
@@ -135,14 +135,14 @@ test("a cut acts on both pages once its command has answered, survives a refresh
   }
 });
 
-test("both shared pages are edited during a partition: y-webrtc keeps both texts, the LWW copy one", async () => {
+test("the shared page merges edits from both sides of a partition, and a reset clears it", async () => {
   const { lab, first, second, third } = await openThree("postgres-async");
   const pages = [first, second, third];
   const type = (page: Page, at: number, insert: string) =>
     page.evaluate((edit) => window.seat.pageDocument()?.text.insert(edit.at, edit.insert), { at, insert });
   const texts = () => Promise.all(pages.map(async (page) => (await viewOf(page)).page.text));
   expect((await viewOf(first)).page.ready).toBe(false);
-  // One seat opens the page, and the others load it because it speaks to them.
+  // One seat opens the page, and the others load it when its frames arrive.
   await first.evaluate(() => window.seat.openPage());
   for (const page of pages) await expect.poll(async () => (await viewOf(page)).page.ready).toBe(true);
   await type(first, 0, "one ");
@@ -170,7 +170,7 @@ test("both shared pages are edited during a partition: y-webrtc keeps both texts
   await expect.poll(texts).toEqual(["fresh", "fresh", "fresh"]);
 });
 
-test("a paused site handles nothing, its class goes on without it, and it says so", async () => {
+test("a paused primary is replaced, acknowledges nothing, and resumes as a replica", async () => {
   const { lab, first, second } = await openThree("postgres-async");
   const { site } = await viewOf(first);
   await rig.command(lab, { do: "pause", site });
@@ -211,7 +211,7 @@ async function eventsOf(lab: { code: string; key: string }, site: string) {
   return lines.map((line) => JSON.parse(line)).filter((event) => event.site === site);
 }
 
-test("the server is away and comes back: the page says so, the seat stays, writes work again", async () => {
+test("a seat reports a server outage and recovers after the restart", async () => {
   const { pages, first } = await openThree("postgres-async");
   await put(first, "x", "A");
   await rig.restartServer(async () => {
@@ -222,7 +222,7 @@ test("the server is away and comes back: the page says so, the seat stays, write
   await expect.poll(async () => (await put(first, "x", "B")).status).toBe("ok");
 });
 
-test("a lab that ends leaves nothing in the browser, also of seats whose tabs were closed", async () => {
+test("ending a lab deletes its browser databases, including those of closed tabs", async () => {
   const { lab, pages, first, third } = await openThree("postgres-async");
   const seats = await Promise.all(pages.map(async (page) => (await viewOf(page)).seatId));
   await third.close();
@@ -239,7 +239,7 @@ test("a lab that ends leaves nothing in the browser, also of seats whose tabs we
   await expect.poll(left).toBe(0);
 });
 
-test("a tab that its browser hides before it closes it has gone, and does not sleep", async () => {
+test("a tab that is hidden and then closed is marked dead rather than asleep", async () => {
   const { second, third } = await openThree("postgres-async");
   const { site } = await viewOf(third);
   const there = async () => (await viewOf(second)).podPicture?.sites.find(({ id }) => id === site);
@@ -263,7 +263,7 @@ test("a kicked tab stops and forgets its seat", async () => {
   expect((await viewOf(first)).freshSeat).toBe(true);
 });
 
-test("a browser without storage runs a site all the same and says what that means", async () => {
+test("a site runs without IndexedDB and warns the student", async () => {
   await rig.context.addInitScript(() => {
     if (location.hash === "#private") Object.defineProperty(window, "indexedDB", { value: undefined });
   });
@@ -273,7 +273,7 @@ test("a browser without storage runs a site all the same and says what that mean
   await expect.poll(async () => (await put(page, "x", "A")).status).toBe("ok");
 });
 
-test("a disk that a student throws away counts for nothing: nobody waits for what it held", async () => {
+test("a disk wiped by its student is reported to the coordinator", async () => {
   const { lab, second } = await openThree("postgres-sync");
   await put(second, "x", "A");
   const { city } = await viewOf(second);
@@ -284,7 +284,7 @@ test("a disk that a student throws away counts for nothing: nobody waits for wha
   await expect.poll(async () => (await stateOf(second)).keys.x).toBe("A");
 });
 
-/** How often the page is told to draw in two seconds. */
+/** Counts the store's notifications over two seconds. */
 function drawsInTwoSeconds(page: Page): Promise<number> {
   return page.evaluate(() => {
     const { store } = window.seat;
@@ -302,11 +302,11 @@ function drawsInTwoSeconds(page: Page): Promise<number> {
 }
 
 test.each(["redis-sentinel", "cassandra-one", "yjs"])(
-  "%s: heartbeats alone draw a page about once a second",
+  "%s: an idle seat renders about once a second",
   async (preset) => {
     const { first, second } = await openThree(preset);
     await expect.poll(async () => (await put(first, "x", "A")).status).toBe("ok");
-    // What the write left to tell may fall into the first look.
+    // Updates caused by the write may fall into the first sample.
     await expect.poll(() => drawsInTwoSeconds(second), { timeout: 20_000 }).toBeLessThanOrEqual(4);
   },
 );

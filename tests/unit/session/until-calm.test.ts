@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { untilCalm } from "../../../lib/session/seat/site";
 
-/** A page whose timers run late by what `busyMs` says of the moment. */
+/** The time at which a page counts as responsive if its timers run `busyMs(now)` late. */
 function calmAfter(busyMs: (now: number) => number): number {
   let now = 0;
   let calmAt: number | null = null;
@@ -20,17 +20,17 @@ function calmAfter(busyMs: (now: number) => number): number {
   return calmAt ?? Number.POSITIVE_INFINITY;
 }
 
-test("a page that keeps up from the start is calm after a third of a second", () => {
+test("an idle page is responsive within 350 ms", () => {
   expect(calmAfter(() => 5)).toBeLessThan(350);
 });
 
-test("a busy page is calm once it has kept up for a while, and not in the first short pause", () => {
+test("a short lull does not make a busy page responsive", () => {
   const pausing = (now: number) => (now < 2000 && now % 400 < 250 ? 150 : 0);
   expect(calmAfter(pausing)).toBeGreaterThan(2000);
   expect(calmAfter(pausing)).toBeLessThan(2700);
 });
 
-test("a page that never keeps up holds up nobody for longer than 5 s", () => {
+test("stops waiting for a permanently busy page after 5 s", () => {
   expect(calmAfter(() => 300)).toBeGreaterThanOrEqual(5000);
   expect(calmAfter(() => 300)).toBeLessThan(5400);
 });
