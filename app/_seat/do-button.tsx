@@ -3,14 +3,14 @@ import { cx } from "../_kit/cx";
 import { useSettled } from "../_kit/use-settled";
 
 const sizes = {
-  /** As large as a thumb's reach: the task. It gives way on a small phone, down to 92 px. */
+  /** The task's large tap target. Shrinks to 92 px on a small phone. */
   thumb:
     "min-h-23 shrink basis-85 rounded-[min(3.5rem,7dvh)] text-[min(5rem,20vw,11dvh)] leading-none tracking-[-0.035em] wide:flex-none wide:h-[min(21rem,46dvh)]",
-  /** A way on. */
+  /** For navigation, such as Continue. */
   plain: "min-h-23 shrink-0 rounded-[2rem] px-4 text-deed tracking-[-0.03em]",
 } as const;
 
-/** The one button of a student's page. Ink, so that blue stays the leader's. */
+/** The main button of a student's page. Drawn in the text colour, because blue is reserved for the primary. */
 export function DoButton({
   size,
   className,
@@ -30,7 +30,7 @@ export function DoButton({
   );
 }
 
-/** The same for a way to another page. */
+/** A link styled as a `MainButton`. */
 export function DoLink({ href, children }: { readonly href: string; readonly children: ReactNode }) {
   return (
     <a
@@ -45,7 +45,7 @@ export function DoLink({ href, children }: { readonly href: string; readonly chi
   );
 }
 
-/** A quiet way to somewhere else, below the button that matters. */
+/** A secondary action in the footer. */
 export function FooterButton({
   children,
   onClick,

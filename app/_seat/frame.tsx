@@ -4,9 +4,8 @@ import { isTall, useOwnWords } from "../_kit/own-words";
 import { type Tone, toneClasses } from "./tone";
 
 /**
- * One page of a student: what is so above, what to do below, where the thumb is. It fills the window
- * exactly; the button gives way first, and the page scrolls only if its text still does not fit. On a laptop the
- * two parts stand side by side.
+ * Layout of a student's page: status at the top and controls at the bottom, or side by side on a laptop. It fills the
+ * viewport. The button shrinks first, and the page scrolls only if the text still does not fit.
  */
 export function Frame({
   tone = "plain",
@@ -20,18 +19,18 @@ export function Frame({
   grows = false,
 }: {
   readonly tone?: Tone;
-  /** Drawn over the whole width, above the header. */
+  /** Full width, above the header. */
   readonly banner?: ReactNode;
   readonly header: ReactNode;
   readonly top: ReactNode;
-  /** Takes the room that is left over. */
+  /** Fills the remaining space. */
   readonly middle?: ReactNode;
-  /** What to do, and what became of it. */
+  /** The controls and their feedback. */
   readonly children?: ReactNode;
   readonly footer?: ReactNode;
-  /** What belongs to the task and needs room: below it on a phone, beside it on a laptop. */
+  /** Larger content for the task: below it on a phone, beside it on a laptop. */
   readonly beside?: ReactNode;
-  /** For a page of text, where nothing can shrink: it is as tall as its content. */
+  /** Lets a page of text, where nothing can shrink, grow taller than the viewport. */
   readonly grows?: boolean;
 }) {
   return (
@@ -76,7 +75,7 @@ function scrollToTop(frame: HTMLElement | null): void {
   frame?.scrollIntoView();
 }
 
-/** The largest words of the page. Long ones are set smaller, and all shrink with a small phone. */
+/** The page's heading. Its size adapts to the length of the text and to the viewport. */
 export function Headline({
   children,
   size = "auto",
@@ -85,11 +84,11 @@ export function Headline({
   markup,
 }: {
   readonly children: string;
-  /** The teacher's words, in the lesson's language. */
+  /** The text comes from the lesson and is in the lesson's language. */
   readonly isOwn?: boolean;
   /** The same text with inline elements. The plain text still sets the size. */
   readonly markup?: ReactNode;
-  /** `column`: beside a page that needs the room. */
+  /** Use `column` when other content shares the space. */
   readonly size?: "auto" | "huge" | "column" | "lines";
   readonly className?: string;
 }) {
@@ -137,7 +136,7 @@ function sizeOf(text: string): keyof typeof sizes {
   return text.length <= 60 && longest <= 12 ? "normal" : "small";
 }
 
-/** One or two quiet sentences under the headline. */
+/** Muted supporting text under the headline. */
 export function Say({ children, className }: { readonly children: ReactNode; readonly className?: string }) {
   return (
     <p className={cx("mt-3 text-aside leading-[1.4] text-pretty text-muted wide:text-lead", className)}>

@@ -13,20 +13,23 @@ import { isTooEarly } from "./tasks/too-early";
 type Hearing = {
   readonly nameOf: NameOf;
   readonly cut: Cut | null;
-  /** Since when the network is cut, on the clock of `OpLine.startedAt`. */
+  /** When the partition began, on the same clock as `OpLine.startedAt`. */
   readonly cutSince: number | null;
 };
 
-/** What became of the last thing that was done, and in a cut network of the one before; first that the lab is away. */
+/**
+ * Feedback on the student's latest write, or the latest two during a partition. Starts with a notice if the lab
+ * server is unreachable.
+ */
 export function heardLines(view: RunningSeat, { nameOf, cut, cutSince }: Hearing): readonly HeardLine[] {
-  // A write that failed while this city moved to the next act is left out once it runs: "is down" would be wrong now.
+  // Once the site is running, hide writes that failed while it was switching acts: "is down" would be misleading.
   const isUp = view.part === "site" && view.state === "running" && view.act?.task.by !== "route";
   const writes = view.ops.filter(
     ({ op, outcome }) =>
       op.f !== "get" && !(isUp && outcome?.status === "fail" && outcome.error === "SITE_DOWN"),
   );
   const isAway = view.server === "away" && view.offline === null;
-  // Above seats or goods to tap there is room for one line, and they show the other results themselves.
+  // The booking and cart grids leave space for only one line, and show earlier results themselves.
   const isGrid = view.act?.task.do === "book" || view.act?.task.do === "cart";
   const told = writes.slice(0, cut === null || isAway || isGrid ? 1 : 2).reverse();
   const lines = told.map((line, i) => {
@@ -47,7 +50,7 @@ export function heardLines(view: RunningSeat, { nameOf, cut, cutSince }: Hearing
   return isTooEarly(view) ? [earlyLine] : lines;
 }
 
-/** Everybody across a crack from the city that saved it, which need not be on this city's side. */
+/** Names the sides that are cut off from the acknowledging site, which need not be on the student's side. */
 function whoDoesNotKnow({ outcome }: OpLine, { sides }: Cut): string | null {
   if (outcome?.status !== "ok") return null;
   const saver = sideOf(sides, outcome.servedBy);
@@ -67,7 +70,7 @@ const awayLine: HeardLine = {
   more: "This page will reconnect automatically.",
 };
 
-/** "Your 3rd vote", as long as the page remembers them all. */
+/** "Your 3rd vote"; null once the operation log has been truncated. */
 function countWords(line: OpLine, { ops, hasAllOps }: RunningSeat): string | null {
   if (line.op.f !== "increment" || !hasAllOps) return null;
   const { key } = line.op;
@@ -77,10 +80,7 @@ function countWords(line: OpLine, { ops, hasAllOps }: RunningSeat): string | nul
   return `Your ${ordinal(saved.length)} vote`;
 }
 
-/**
- * Why a write was refused, in a few words; what is not here is told by its own sentence. What the real system
- * would say to its client is for Details.
- */
+/** Short reasons for a rejected write. Other codes use the outcome's own message. Vendor error text is in Details. */
 const refusals = (primary: string): Partial<Readonly<Record<ErrorCode, string>>> => ({
   NOT_PRIMARY: "your city is a replica",
   NO_PRIMARY: `there is no ${primary}`,
@@ -106,15 +106,15 @@ type Telling = {
   /** What this cluster calls its primary: "leader" under consensus. */
   readonly primary: string;
   readonly nameOf: NameOf;
-  /** The one city that holds everything, where there is one. */
+  /** The server's site id in single-server mode. */
   readonly only: string | null;
-  /** Added to what was saved. */
+  /** Second line for an acknowledged write. */
   readonly more: string | null;
-  /** What the class does; null without a lesson. */
+  /** Null without a lesson. */
   readonly task: ActTask | null;
 };
 
-/** What became of one operation, as its student reads it. */
+/** Describes one operation's outcome to the student. */
 function heardOf(
   { op, outcome, tookMs }: OpLine,
   { me, nameOf, only, more, task, primary }: Telling,
@@ -135,7 +135,7 @@ function heardOf(
   }
 }
 
-/** What a saved write is called in a sentence about it: "“Torches”", "Seat 12", "Your vote". */
+/** Names a write as the subject of a sentence: "“Torches”", "Seat 12", "Your vote". */
 export function nameOfWrite(op: Operation, task: ActTask | null): string {
   const deed = deedOf(op, task);
   if (deed?.is === "seat") return `Seat ${deed.name}`;
@@ -143,7 +143,7 @@ export function nameOfWrite(op: Operation, task: ActTask | null): string {
   return op.f === "increment" ? "Your vote" : "Your write";
 }
 
-/** A customer's request is refused by the city that serves it, or fails because it was routed to one that is gone. */
+/** Describes a write that a site rejected, or that failed because it was routed to a site that is down. */
 function refused(
   op: Operation,
   { error, why, servedBy }: Exclude<Outcome, { status: "ok" }>,
@@ -164,7 +164,7 @@ function refused(
     : { look: "refused", text: `Rejected: ${words}`, more: missed };
 }
 
-/** One tap in the words of its task; null where "it" says enough. */
+/** An operation in the task's terms: a line written, a seat booked, or an item put in or taken out of the cart. */
 type Deed = { readonly is: "line" | "seat" | "in" | "out"; readonly name: string } | null;
 
 function deedOf(op: Operation, task: ActTask | null): Deed {
@@ -175,7 +175,7 @@ function deedOf(op: Operation, task: ActTask | null): Deed {
   return task.do === "cart" ? { is: op.f === "add" ? "in" : "out", name: String(op.value) } : null;
 }
 
-/** In the past tense: it may be gone since. */
+/** Uses the past tense, because the write may have been lost since. */
 function savedWords(deed: Deed, how: string): string {
   switch (deed?.is) {
     case "line":
@@ -191,7 +191,7 @@ function savedWords(deed: Deed, how: string): string {
   }
 }
 
-/** What a refusal means for whoever tapped. */
+/** What a failed write means for the student. */
 function missedWords(op: Operation, task: ActTask | null): string {
   const deed = deedOf(op, task);
   if (deed?.is === "seat") return `Seat ${deed.name} was not booked.`;
@@ -206,7 +206,6 @@ function msWords(ms: number): string {
   return ms < 1_000 ? `${Math.max(1, Math.round(ms))} ms` : `${(ms / 1000).toFixed(1)} s`;
 }
 
-/** "1st", "2nd", "3rd", "11th". */
 function ordinal(n: number): string {
   const teen = n % 100 >= 11 && n % 100 <= 13;
   return `${n}${teen ? "th" : (["th", "st", "nd", "rd"][n % 10] ?? "th")}`;

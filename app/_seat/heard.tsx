@@ -1,22 +1,24 @@
 import type { ReactNode } from "react";
 import { cx } from "../_kit/cx";
 
-/** What became of one tap: a sentence, a quiet addition, and a shape that says it without colour. */
+/** Feedback on one operation. `look` selects an icon that does not rely on colour; `more` is a muted second line. */
 export type HeardLine = {
   readonly look: "saved" | "refused" | "unknown" | "waiting" | "lost";
   readonly text: string;
   readonly more: string | null;
-  /** The result before the newest, for comparison. A small phone leaves it out. */
+  /** An earlier result shown for comparison. Hidden on short screens. */
   readonly isEarlier?: boolean;
 };
 
-/** What became of the last taps, above the button, where no hand covers it. The newest stands last. */
+/**
+ * Outcomes of the latest writes, newest last. Placed above the button so that the student's hand does not cover them.
+ */
 export function Heard({ lines }: { readonly lines: readonly HeardLine[] }) {
   return (
     <div role="status" className="flex shrink-0 flex-col gap-3">
       {lines.map((line, i) => (
         <p
-          // biome-ignore lint/suspicious/noArrayIndexKey: a line has no name, and its place is what it is.
+          // biome-ignore lint/suspicious/noArrayIndexKey: lines are identified by position.
           key={i}
           className={cx(
             "grid min-h-11 grid-cols-[2.25rem_1fr] items-center gap-3 text-[min(1.25rem,5.1vw)] leading-tight font-[550]",

@@ -4,14 +4,14 @@ import type { RunningSeat } from "@/lib/session/view-model";
 import { SiteIcon } from "../_site/site-mark";
 import type { SiteState } from "../_site/site-state";
 
-/** Who this phone is: the mark of what its city is, its name, and at the right which side it is on. */
+/** Header of a student's page: a role icon, the city's name and an optional note such as its side. */
 export function Me({
   city,
   mark,
   note,
 }: {
   readonly city: ReactNode;
-  /** Null where the whole phone says it already. */
+  /** Null hides the icon, for example when the page's colour already shows the role. */
   readonly mark: SiteState | null;
   readonly note?: ReactNode;
 }) {
@@ -24,19 +24,18 @@ export function Me({
   );
 }
 
-/** The shape that stands for a student's own city, as on the map. Red is for lost data alone. */
+/** The icon for the student's own city, matching the map. The red `diverged` icon is used only if writes were lost. */
 export function markOf(view: RunningSeat): "primary" | "replica" | "learner" | "diverged" | "customer" {
   if (view.part === "customer") return "customer";
   const mine = view.podPicture?.sites.find(({ id }) => id === view.site);
   const hasLost = (view.podPicture?.figures.lostWrites ?? 0) > 0;
   if (mine?.status === "diverged" && hasLost) return "diverged";
   if (view.part === "site" && view.engine.role === "primary") return "primary";
-  // Where one server has everything, the other sites are no members.
+  // With a single server, the other sites are its clients and not cluster members.
   if (view.podPicture?.view.members.includes(view.site) === false) return "customer";
   return isWithoutVote(view) ? "learner" : "replica";
 }
 
-/** True where this city has a copy, and others decide. */
 function isWithoutVote({ podPicture, site }: Pick<RunningSeat, "podPicture" | "site">): boolean {
   return podPicture !== null && isLearner(site, podPicture.view);
 }

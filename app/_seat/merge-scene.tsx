@@ -6,7 +6,7 @@ import type { Seat, SeatAct } from "@/lib/session/view-model";
 import { Bench } from "../_exercise/bench";
 import { Me } from "./me";
 
-/** Everybody writes the function of an exercise; what has been typed or tried is still there after a refresh. */
+/** A merge exercise within a lesson. The student's draft and last attempt survive a reload. */
 export function MergeScene({
   seat,
   act,
@@ -29,7 +29,7 @@ export function MergeScene({
   const [latest, setLatest] = useState(act.tried);
   const isHeard = latest === null || latest.made === act.tried?.made;
   const { tried: tell } = seat;
-  // What was tried while the lab server was away is told once it is back.
+  // Reports the latest attempt, retrying after a reconnect.
   useEffect(() => {
     if (isConnected && !isHeard && latest !== null) void tell(latest);
   }, [isConnected, isHeard, latest, tell]);

@@ -10,7 +10,7 @@ import { Headline, Say } from "./frame";
 
 type Offline = NonNullable<RunningSeat["offline"]>;
 
-/** True where the task's writes are saved on this device even though it reaches nobody. */
+/** Whether this device can acknowledge the task's writes without a network. */
 export function savesOffline(view: RunningSeat, task: ActTask): boolean {
   return (
     view.part === "site" && task.by === "site" && view.cannotWrite === null && view.engine.role === "primary"
@@ -22,7 +22,7 @@ export function OfflineFor({ sinceMs }: Pick<Offline, "sinceMs">) {
   return `Offline for ${clockTime(useTicking(shownAtMs, true) - sinceMs)}`;
 }
 
-/** What an offline phone says in place of its task's headline. */
+/** Replaces the task's headline while the phone is offline. */
 export function OfflineTop({
   view,
   task,
@@ -78,7 +78,7 @@ export function SavedHereOnly({ saved, task }: Pick<Offline, "saved"> & { readon
   );
 }
 
-/** The votes of a partition under both rules, with the projector's figures. */
+/** Compares last-write-wins and a CRDT on the votes cast during a partition, using the projector's figures. */
 export function mergeWords({ cast, lww, crdt }: NonNullable<ActResult["merges"]>): string {
   return `Of ${counted(cast, "vote")} cast during the partition, last-write-wins keeps ${lww} and a CRDT keeps ${crdt}.`;
 }

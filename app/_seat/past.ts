@@ -4,19 +4,19 @@ import { isHere } from "@/lib/protocol/view";
 import type { RunningSeat } from "@/lib/session/view-model";
 import type { NameOf } from "../_site/names";
 
-/** What a student's page remembers of an act, since the server's pictures show only the present. */
+/** What a seat remembers about the current act, because server snapshots describe only the present. */
 export type Past = {
-  /** The act and the pod that it is about. */
+  /** The act and pod ids. The history resets when they change. */
   readonly of: string;
   readonly leader: string | null;
-  /** Who led before; null where nobody is known to have. */
+  /** The previous primary, if known. */
   readonly before: string | null;
-  /** How the network was cut last, also after it has healed. */
+  /** The sides of the latest partition, retained after it heals. */
   readonly sides: readonly SeatSide[];
   readonly wasOffline: boolean;
 };
 
-/** The same object again where nothing is new. */
+/** Returns the same object if nothing has changed. */
 export function pastOf(past: Past | null, { act, podPicture, offline }: RunningSeat): Past {
   const of = `${act?.id} ${podPicture?.id}`;
   const known = past?.of === of ? past : { of, leader: null, before: null, sides: [], wasOffline: false };
@@ -28,8 +28,8 @@ export function pastOf(past: Past | null, { act, podPicture, offline }: RunningS
 }
 
 /**
- * One sentence about the previous leader. It has not always died: with `failback: preempt` a city takes the lead back
- * from one that works.
+ * Says what happened to the previous primary. It has not necessarily failed: with `failback: preempt`, a site takes
+ * over from a healthy one.
  */
 export function beforeWords(
   { before }: Pick<Past, "before">,
@@ -41,7 +41,7 @@ export function beforeWords(
   return isThere ? `You took over from ${nameOf(before)}.` : `${nameOf(before)} stopped responding.`;
 }
 
-/** What this page has seen of the act under way, whatever it shows now. */
+/** Accumulates the act's history across scene changes. */
 export function usePast(view: RunningSeat): Past {
   const [past, setPast] = useState<Past | null>(null);
   const now = pastOf(past, view);
@@ -49,18 +49,18 @@ export function usePast(view: RunningSeat): Past {
   return now;
 }
 
-/** When something began to be so, on the page's clock; null while it is not. */
+/** The `performance.now()` at which the condition became true; null while it is false. */
 export function useSince(is: boolean): number | null {
   const [since, setSince] = useState<number | null>(null);
   useEffect(() => setSince(is ? performance.now() : null), [is]);
   return since;
 }
 
-/** One short vibration when this city begins to lead; not when the page opens on one that does. */
+/** Vibrates once when this site becomes primary, but not if it already is when the page opens. */
 export function useBuzz(leads: boolean): void {
   const led = useRef(leads);
   useEffect(() => {
-    // Browsers refuse, and complain, before the first tap.
+    // Browsers block vibration and log a warning until the user has interacted with the page.
     if (leads && !led.current && navigator.userActivation?.hasBeenActive) navigator.vibrate?.(180);
     led.current = leads;
   }, [leads]);

@@ -6,7 +6,10 @@ import { AssistButton } from "./do-button";
 import { Frame, Headline, Say } from "./frame";
 import { Me } from "./me";
 
-/** A `byHand` step asks this student to cause a fault: one instruction, the way back, and an alternative. */
+/**
+ * Asks this student to cause a fault in a `byHand` step. Says how to return, and offers to simulate the fault
+ * instead.
+ */
 export function PromptScene({
   prompt,
   view,

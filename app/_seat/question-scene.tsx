@@ -5,7 +5,7 @@ import { cx } from "../_kit/cx";
 import { useOwnWords } from "../_kit/own-words";
 import { Headline, Say } from "./frame";
 
-/** What is asked before the break. */
+/** The prediction question, asked before the fault is injected. */
 export function QuestionTop({
   question,
   leader,
@@ -28,8 +28,8 @@ export function QuestionTop({
 const letters = ["A", "B", "C", "D"];
 
 /**
- * Two to four answers, each a button. A choice shows at once; it can be changed until the break, and one
- * that did not reach the lab is taken back and said.
+ * Two to four answer buttons. A choice is shown optimistically and can be changed until the fault is injected. If the
+ * server does not receive it, it is reverted with a message.
  */
 export function Answers({
   question,
@@ -38,9 +38,9 @@ export function Answers({
   onAnswer,
 }: {
   readonly question: ActQuestion;
-  /** What the lab has heard from this seat. */
+  /** The answer that the server has recorded. */
   readonly answer: number | null;
-  /** The lab server is: what is asked may be over by now. */
+  /** The lab server is unreachable, so the question may already have closed. */
   readonly isAway: boolean;
   readonly onAnswer: (index: number) => Promise<boolean>;
 }) {

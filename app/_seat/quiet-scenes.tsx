@@ -6,7 +6,9 @@ import { Frame, Headline, Say } from "./frame";
 import { Me } from "./me";
 import { onlyServer } from "./standing";
 
-/** The city has crashed. What an act has crashed comes back when the act says so: before, it would show nothing. */
+/**
+ * Shown while the site is crashed. If the act crashed it, the student cannot restart it early and spoil the result.
+ */
 export function Down({
   view,
   byHand,
@@ -15,7 +17,7 @@ export function Down({
   onRestart,
 }: {
   readonly view: RunningSeat;
-  /** Its student has crashed it. */
+  /** The student crashed the site. */
   readonly byHand: boolean;
   readonly settled: boolean;
   readonly footer: ReactNode;
@@ -48,7 +50,7 @@ export function Down({
   );
 }
 
-/** Nothing moves: the teacher has stopped the whole class, or this one city. */
+/** Shown while the whole class (`all`) or just this site is paused. */
 export function StandsStill({
   city,
   all,
@@ -76,7 +78,7 @@ export function StandsStill({
   );
 }
 
-/** Before the first act: the phone has lit up a city. */
+/** Tells the student their city while they wait for the first act. */
 export function Lobby({ view }: { readonly view: RunningSeat }) {
   const present = view.picture?.cities.filter(({ isHere }) => isHere) ?? [];
   const here = Math.max(1, present.length);
@@ -110,7 +112,7 @@ export function Lobby({ view }: { readonly view: RunningSeat }) {
   );
 }
 
-/** After the last act: the way to what the class broke. */
+/** Links to the class report after the last act. */
 export function LessonOver({ view }: { readonly view: RunningSeat }) {
   return (
     <Frame

@@ -3,7 +3,7 @@ import type { LostWrite } from "@/lib/protocol/lab/seat";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { type TwiceBooked, twiceBooked } from "./tasks/booked";
 
-/** The one thing that a student's page is about now. */
+/** The screen that a student's page shows. */
 export type Scene =
   | "missed-act"
   | "close-tab"
@@ -19,13 +19,12 @@ export type Scene =
   | "lost"
   | "task";
 
-/** What a student has been shown and has put away, by name. */
+/** The lost operation ids and double-booked places that the student has dismissed. */
 export type Seen = ReadonlySet<string>;
 
 /**
- * Chooses the most urgent: a site that does not run, a class that was stopped, a question without an answer. Lost
- * writes are shown only after the fault of an act is over and the network is healed: until then they would distract
- * from it.
+ * Chooses the highest-priority screen. Lost writes wait until the act's fault is over and the network has healed, so
+ * that they do not distract from it.
  */
 export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   // The student whose city the act crashed needs the takeaway too.
@@ -52,26 +51,22 @@ export function actInTakeaway({ picture, act, offline, missedAct }: RunningSeat)
   return picture.lesson.acts.find(({ id, takeaway }) => id === act?.id && takeaway !== undefined);
 }
 
-/** Losses that the student has not been shown. */
 export function unseenLosses({ lost }: RunningSeat, seen: Seen): readonly LostWrite[] {
   return lost.filter(({ op }) => !seen.has(op));
 }
 
-/** A place that was also given to another city, until the student has dismissed that page. */
+/** A double booking that the student has not yet dismissed. */
 export function unseenTwice(view: RunningSeat, seen: Seen): TwiceBooked | null {
   const twice = view.act?.task.do === "book" ? twiceBooked(view, view.act.task.key) : null;
   return twice === null || seen.has(twice.place) ? null : twice;
 }
 
-/**
- * Losses that take the whole page. In a lab without a lesson only the first one does; later ones are a line above the
- * task.
- */
+/** Losses that get a full screen. Without a lesson only the first ones do; later ones get a link in the footer. */
 function shownLosses(view: RunningSeat, seen: Seen): readonly LostWrite[] {
   return view.act === null && seen.size > 0 ? [] : unseenLosses(view, seen);
 }
 
-/** The network is whole, and an act that breaks something is past its break. */
+/** There is no partition, and any act is past its `break` step. */
 function isCalm({ act, podPicture }: RunningSeat): boolean {
   const isWhole = podPicture === null || podPicture.sides.length === 0;
   return isWhole && (act === null || act.step === "see" || act.step === "explain");

@@ -18,14 +18,14 @@ import { sideOf } from "./standing";
 import { FreeScene, TaskScene } from "./task-scene";
 import { usePreload } from "./use-preload";
 
-/** Nothing can be lost before the first write is saved, and a phone should get there soon. */
+/** Loaded lazily so that a phone can make its first write sooner; nothing can be lost before then. */
 const LostScene = later(async () => (await import("./preloaded-views")).LostScene);
 const MissedActScene = later(async () => (await import("./preloaded-views")).MissedActScene);
 const TakeawayScene = later(async () => (await import("./takeaway-scene")).TakeawayScene);
-/** Only a class that writes a merge loads what tries one. */
+/** Loaded lazily, because only merge lessons need the exercise runner. */
 const MergeScene = later(async () => (await import("./merge-scene")).MergeScene);
 
-/** The one thing that a student's page is about now, and the one thing to do. */
+/** Renders the student's current scene and tracks which losses they have dismissed. */
 export function SeatNow({
   seat,
   view,
@@ -37,7 +37,7 @@ export function SeatNow({
   readonly seat: Seat;
   readonly view: RunningSeat;
   readonly nameOf: NameOf;
-  /** With a key: to see that under every merge rule. */
+  /** Opens Details. With a key, compares that key across merge rules. */
   readonly onDetails: (key?: string) => void;
 }) {
   const [seen, setSeen] = useState<Seen>(new Set());
@@ -192,7 +192,7 @@ export function SeatNow({
 
 const crack = "L308 128 292 152 236 162 214 150 196 186 152 178 140 158 92 166 74 150 58 182-10 176Z";
 
-/** One booked place with two owners. The network has healed; the place stays torn, with the slip of the rift. */
+/** A double-booked seat, drawn torn in two with one owner on each half. */
 function TornSeat({
   place,
   other,
@@ -200,7 +200,7 @@ function TornSeat({
 }: {
   readonly place: string;
   readonly other: string;
-  /** In which part of the cut network each half was saved, the other city's first; null where nobody knows. */
+  /** The side on which each booking was made, the other city's first; null if unknown. */
   readonly sides: readonly [string | null, string | null];
 }) {
   const size = place.length <= 2 ? 232 : place.length === 3 ? 176 : 400 / place.length;

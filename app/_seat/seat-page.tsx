@@ -31,7 +31,7 @@ const openSeat = openOnce((code): Seat => {
   return seat;
 });
 
-/** A student's page: joins as soon as it runs in a browser. */
+/** Entry point of a student's page. Joins the lab on mount. */
 export function SeatEntry({ code }: { readonly code: string }) {
   const [seat, setSeat] = useState<Seat | null>(null);
   useEffect(() => {
@@ -41,7 +41,7 @@ export function SeatEntry({ code }: { readonly code: string }) {
   return seat === null ? <Joining code={code} /> : <SeatPage seat={seat} code={code} />;
 }
 
-/** Draws a seat in whichever phase of its life it is. */
+/** Renders the running seat, or a status page while it is joining, refused or over. */
 function SeatPage({ seat, code }: { readonly seat: Seat; readonly code: string }) {
   const view = useRedacted(useStore(seat.store));
   const title = view.phase === "running" ? `${view.city}, ${roleOf(view)}` : "Joining";
@@ -71,7 +71,7 @@ function roleOf(view: RunningSeat): string {
   return view.state === "crashed" ? "down" : view.engine.role;
 }
 
-/** What a student sees for the second or two that joining takes, or for as long as the server cannot be asked. */
+/** Shown while joining, including while the server is unreachable. */
 function Joining({ code, trouble = null }: { readonly code: string; readonly trouble?: ApiError | null }) {
   return (
     <Frame
@@ -121,7 +121,7 @@ function OverPage({ why, code }: { readonly why: keyof typeof overCopy; readonly
       footer={why !== "lab-ended" && <a href="/">Go to the home page</a>}
     >
       <DoLink
-        // A full load, so that the page claims a seat from the start.
+        // A full page load, so that a new seat is claimed.
         href={why === "lab-ended" ? "/" : `/lab/${code}`}
       >
         {why === "lab-ended" ? "Go to the home page" : "Join as a new city"}
@@ -133,7 +133,7 @@ function OverPage({ why, code }: { readonly why: keyof typeof overCopy; readonly
 const Details = later(async () => (await import("./preloaded-views")).Details);
 const CustomerDetails = later(async () => (await import("./preloaded-views")).CustomerDetails);
 
-/** A seat at work: one thing to do, and everything else one tap away. */
+/** A running seat. The current scene stays mounted but hidden while Details is open. */
 function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningSeat }) {
   const details = useDetails();
   usePreload(Details);
@@ -183,7 +183,7 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
   );
 }
 
-/** What needs the student's attention, and so must not appear behind Details. */
+/** Identifies a prompt that needs the student's attention. A new one closes Details. */
 function requestOf({ act, picture }: RunningSeat): string | null {
   if (act?.step === "predict" && act.question !== null) return "question";
   return act?.prompt ?? (picture?.lesson?.act?.showsTakeaway ? "takeaway" : null);
@@ -191,13 +191,13 @@ function requestOf({ act, picture }: RunningSeat): string | null {
 
 type Details = {
   readonly isOpen: boolean;
-  /** The key that they were opened for; null where for none. */
+  /** The key that Details was opened to compare, if any. */
   readonly asked: string | null;
   readonly open: (key?: string) => void;
   readonly close: () => void;
 };
 
-/** Details are a step of the browser's history, so that a phone's back button closes them and not the city. */
+/** Opening Details pushes a history entry, so that a phone's Back button closes it instead of leaving the lab. */
 function useDetails(): Details {
   const [isOpen, setOpen] = useState(false);
   const [asked, setAsked] = useState<string | null>(null);

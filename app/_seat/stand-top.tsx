@@ -7,7 +7,7 @@ import { Headline, Say } from "./frame";
 import { SideBanner } from "./side-banner";
 import { type Cut, cutOf, type Standing, toneOfSide } from "./standing";
 
-/** The other halves, across the crack: they cannot hear this city. */
+/** Banner naming the sides that this city cannot reach. */
 export function CutBanner({ standing }: { readonly standing: Standing }) {
   const cut = cutOf(standing);
   if (cut === null) return null;
@@ -21,7 +21,7 @@ export function CutBanner({ standing }: { readonly standing: Standing }) {
   );
 }
 
-/** What the page says of the city itself; null where the task has the headline. */
+/** Headline for a city that is primary, partitioned or in an outage. Otherwise null, and the task provides one. */
 export function StandTop({
   standing,
   primary,
@@ -32,9 +32,9 @@ export function StandTop({
   readonly standing: Standing;
   /** What this cluster calls its primary: "leader" under consensus. */
   readonly primary: string;
-  /** What became of who led before, as a sentence; null where nobody is known to have. */
+  /** A sentence about the previous primary, if one is known. */
   readonly before: string | null;
-  /** The task is more than one button, and needs the room of the large hexagon. */
+  /** Omits the large hexagon, because the task's controls need the space. */
   readonly isTight: boolean;
   readonly nameOf: NameOf;
 }) {
@@ -44,7 +44,7 @@ export function StandTop({
     case "leads": {
       if (standing.cut !== null) {
         const { cities, name, canWrite } = standing.cut.mine;
-        // A side with one site has that city's name, however many customers are with it.
+        // A side with one site is named after that city, however many clients it has.
         const isAlone = cities.some((city) => nameOf(city) === name);
         return (
           <>
@@ -104,7 +104,7 @@ export function StandTop({
   }
 }
 
-/** Why a side saves nothing; its customers may be luckier than its sites. */
+/** Why this side cannot write. A client-only seat may still be routed to a side that can. */
 function heldUpWords({ mine, others, hasSite }: Cut): string {
   const serving = others.find(({ canWrite }) => canWrite);
   if (!hasSite && serving !== undefined)
@@ -112,7 +112,7 @@ function heldUpWords({ mine, others, hasSite }: Cut): string {
   return `Nobody here can write.${mine.why === null ? "" : ` ${mine.why}.`}`;
 }
 
-/** What whoever cannot write is waiting for. */
+/** Explains why nobody can write. */
 function hopeWords(
   { only, next, noMajority }: Extract<Standing, { is: "dark" }>,
   primary: string,

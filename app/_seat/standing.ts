@@ -4,24 +4,26 @@ import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-picture";
 import { noMajorityWords } from "../_site/majority";
 import type { Tone } from "./tone";
 
-/** A cut network as one city sees it. */
+/** A network partition from one city's point of view. */
 export type Cut = {
   readonly sides: readonly SeatSide[];
   readonly mine: SeatSide;
   readonly others: readonly SeatSide[];
-  /** The links of a site are its city's only ways out. A city without one may be led to a site on any side. */
+  /** A city with a site is limited to that site's links. A client-only city may be routed to any side. */
   readonly hasSite: boolean;
 };
 
-/** How this city stands in its cluster: it colours the phone and gives it its headline. */
+/** A city's situation in its cluster, which determines the phone's colour and headline. */
 export type Standing =
   | { readonly is: "plain" }
-  /** `alone`: no other city has a copy. */
+  /** This site is primary. `alone`: it is a single server with no replicas. */
   | { readonly is: "leads"; readonly alone: boolean; readonly cut: Cut | null }
   | { readonly is: "cut"; readonly cut: Cut }
   /**
-   * No city can write, on whatever side of a cut. `only`: the one that held everything, where there was one. `next`:
-   * who leads already, while nobody has found the way there. `noMajority`: why nobody can be chosen, as the wall says it.
+   * No site can write, on any side.
+   * `only`: the server, in single-server mode.
+   * `next`: a new primary that clients have not reached yet.
+   * `noMajority`: why no leader can be elected, in the projector's wording.
    */
   | {
       readonly is: "dark";
@@ -30,20 +32,20 @@ export type Standing =
       readonly noMajority: string | null;
     };
 
-/** The city that holds everything, where a system is one server. */
+/** The server's site id in single-server mode, otherwise null. */
 export function onlyServer(pod: SeatPod | null): string | null {
   return pod?.view.cluster.mode === "single" ? (pod.view.members[0] ?? null) : null;
 }
 
-/** `leads`: whether this tab's own engine is primary. It knows a moment before the server's picture says so. */
+/** `isPrimary` comes from this tab's engine, which learns of a promotion before the server's snapshot does. */
 export function standingOf(pod: SeatPod | null, city: SiteId, leads: boolean): Standing {
   if (pod === null) return { is: "plain" };
   const { mode } = pod.view.cluster;
   const cut = cutSeenFrom(pod, city);
-  // Where every city writes, leading means nothing.
+  // The primary role means nothing when every site accepts writes.
   if (leads && mode !== "active-active" && mode !== "quorum")
     return { is: "leads", alone: mode === "single", cut };
-  // The class's screen says it in the same moment.
+  // The projector reports the same outage.
   if (pod.outage !== null && pod.outage.firstOkMs === null) {
     const next =
       cut === null ? pod.sites.find(({ id, status }) => id === pod.view.primary && status === "alive") : null;
@@ -60,12 +62,12 @@ function cutSeenFrom({ sides, sites }: SeatPod, city: SiteId): Cut | null {
   return { sides, mine, others: sides.filter((other) => other !== side), hasSite };
 }
 
-/** The sides of a cut as this city sees them; null while the network is whole. */
+/** Null without a partition, and during a total outage. */
 export function cutOf(standing: Standing): Cut | null {
   return standing.is === "cut" || standing.is === "leads" ? standing.cut : null;
 }
 
-/** The colour of the phone. Where nobody can write the lights are out. */
+/** The phone's colour: dark if this city's side cannot write. */
 export function toneOf(standing: Standing): Tone {
   switch (standing.is) {
     case "plain":
@@ -79,14 +81,14 @@ export function toneOf(standing: Standing): Tone {
   }
 }
 
-/** The name of the side that a city is on; null where it is on none. */
+/** The name of a city's side, if it is on one. */
 export function sideOf(sides: readonly SeatSide[], city: string): string | null {
   return sides.find(({ cities }) => cities.some((each) => each === city))?.name ?? null;
 }
 
 const tints: readonly Tone[] = ["ice", "sand", "heath"];
 
-/** The tint of a side, the same as on the class's map. */
+/** A side's colour, matching the projector's map. */
 export function toneOfSide(sides: readonly SeatSide[], side: SeatSide): Tone {
   return tints[sides.indexOf(side) % tints.length] ?? "heath";
 }

@@ -17,7 +17,9 @@ import { KeyBox, TaskControl } from "./tasks/task-control";
 import { taskParts, totalWords, useTaskValue } from "./tasks/task-parts";
 import { isTooEarly } from "./tasks/too-early";
 
-/** The task, under whatever is the matter with the city. The control stays where it was. */
+/**
+ * The student's task below a headline on the city's situation. The control stays in place when the headline changes.
+ */
 export function TaskScene({
   seat,
   view,
@@ -31,7 +33,7 @@ export function TaskScene({
   readonly view: RunningSeat;
   readonly past: Past;
   readonly task: ActTask;
-  /** Instead of the task's own. */
+  /** Replaces the task's default control. */
   readonly control?: ReactNode;
   readonly nameOf: NameOf;
   readonly footer: ReactNode;
@@ -47,7 +49,7 @@ export function TaskScene({
   const judged = judgedAnswer(view);
   const { offline } = view;
   const comparison = comparisonOf(view, task.key, past.wasOffline);
-  // Neighbours on two sides of a cut compare their totals.
+  // Lets students on different sides of a partition compare their totals.
   const count =
     standing.is === "cut" && cut?.mine.canWrite && task.do === "vote" ? totalWords(shown.value) : null;
   return (
@@ -118,13 +120,13 @@ export function TaskScene({
   );
 }
 
-/** Where a class is several pods, each has a Mumbai, and the wall tells them apart by this. */
+/** With several pods, city names repeat, so show the pod id that the projector uses. */
 function podName({ act, picture, podPicture }: RunningSeat): string | undefined {
   const isOneOfSeveral = (picture?.cities.length ?? 0) > (podPicture?.sites.length ?? 0);
   return act === null && isOneOfSeveral ? podPicture?.id : undefined;
 }
 
-/** What became of the student's answer, once the class has seen what is true; null where nothing is to be said. */
+/** Feedback on the student's prediction once the result is revealed; null if there is none. */
 function judgedAnswer({ act, picture }: RunningSeat): ReactNode {
   const told = picture?.lesson?.acts.find(({ id }) => id === act?.id);
   if (act === null || act.answer === null || told == null || told.expected === null) return null;
@@ -139,15 +141,18 @@ function judgedAnswer({ act, picture }: RunningSeat): ReactNode {
   );
 }
 
-/** Before an act has begun nobody leads, and that is no outage. */
+/** Having no primary while an act's cluster is starting does not count as an outage. */
 function standingIn({ podPicture, site, offline }: RunningSeat, leads: boolean, isEarly: boolean): Standing {
-  // What an offline phone last heard of its cluster is out of date.
+  // An offline phone's last snapshot is stale.
   if (offline !== null) return { is: "plain" };
   const standing = standingOf(podPicture, site, leads);
   return isEarly && standing.is === "dark" ? { is: "plain" } : standing;
 }
 
-/** True where the headline is about the city, and seats or goods to tap do not say by themselves what is asked. */
+/**
+ * Whether to repeat the prompt when the city's situation has replaced it. Booking and cart grids are unclear without
+ * it.
+ */
 function needsAsking({ do: deed, ask }: ActTask, standing: Standing): boolean {
   const canWrite = standing.is === "leads" || (standing.is === "cut" && standing.cut.mine.canWrite);
   return canWrite && ask !== "" && (deed === "book" || deed === "cart");
@@ -156,7 +161,7 @@ function needsAsking({ do: deed, ask }: ActTask, standing: Standing): boolean {
 const vote: ActTask = { do: "vote", ask: "Vote, and see which city saves it.", key: "votes", by: "site" };
 const write: ActTask = { do: "none", ask: "Write, and see which city saves it.", key: "", by: "site" };
 
-/** A lab without a lesson: count together, or write any key. */
+/** The task screen of a lab without a lesson: vote on a shared counter, or write any key. */
 export function FreeScene({
   seat,
   view,

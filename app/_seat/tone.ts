@@ -1,13 +1,13 @@
 /**
- * The colour of a whole phone. The room is the map: whoever looks around sees which city leads, which
- * half each city is in, and where nobody can write.
+ * A phone's background colour. It lets students see across the classroom who is primary (`leads`), who is on which
+ * side of a partition (`ice`, `sand`, `heath`) and who cannot write (`dark`).
  */
 export type Tone = "plain" | "leads" | "ice" | "sand" | "heath" | "dark";
 
-/** Every tone sets these anew, as one may stand inside another: the banner of the far side, on a dark page. */
+/** Every tone resets these, because tones can nest: the other side's banner may appear on a dark page. */
 const ink = "[--text:light-dark(#14181f,#e8ecf2)] [--do:var(--text)] [--do-ink:light-dark(#ffffff,#0e1116)]";
 
-/** Each tone redefines the few colours that everything on the page is made of. */
+/** Each tone overrides the theme's colour variables. */
 export const toneClasses: Readonly<Record<Tone, string>> = {
   plain: ink,
   leads:

@@ -4,7 +4,7 @@ import { OperationLog } from "../../_keys/operation-log";
 import type { NameOf } from "../../_site/names";
 import { ClusterLine, DetailsHead, DetailsTitle, detailsPage, InItsWords } from "./details-frame";
 
-/** A city that holds nothing has one thing to show: what became of what it asked for. */
+/** Details for a client-only seat. It stores no data, so this is mainly its operation log. */
 export function CustomerDetails({
   view,
   nameOf,

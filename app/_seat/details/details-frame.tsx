@@ -8,7 +8,7 @@ import { later } from "../../_kit/later";
 import type { SiteState } from "../../_site/site-state";
 import { Me } from "../me";
 
-/** Whose instrument this is, and the way back. */
+/** The city's name and a Close button. */
 export function DetailsHead({
   city,
   mark,
@@ -23,7 +23,7 @@ export function DetailsHead({
       <Me city={city} mark={mark} />
       <button
         type="button"
-        // biome-ignore lint/a11y/noAutofocus: the way back is the first thing of a page that was just opened.
+        // biome-ignore lint/a11y/noAutofocus: focus must move into the page that has just opened.
         autoFocus
         onClick={onClose}
         className="-mr-2 ml-auto rounded-lg px-2 py-1.5 text-words font-medium"
@@ -34,7 +34,7 @@ export function DetailsHead({
   );
 }
 
-/** What the city does, in the largest words of its instrument. */
+/** The heading that states the city's role. */
 export function DetailsTitle({ children }: { readonly children: string }) {
   return (
     <h1 className="mt-3 text-[min(1.875rem,7.6vw)] leading-tight font-[650] tracking-[-0.04em] wide:text-[2.875rem] wide:tracking-[-0.045em]">
@@ -43,10 +43,9 @@ export function DetailsTitle({ children }: { readonly children: string }) {
   );
 }
 
-/** A page behind Details. */
 export const detailsPage = "mx-auto max-w-[100rem] px-6 pt-5 pb-16 wide:px-10 wide:pt-6";
 
-/** What the real system behind this pod would have told the client whose write was last not carried out. */
+/** If the latest write did not succeed, shows the error that the real system behind the preset would have returned. */
 export function InItsWords({ view: { ops, podPicture } }: { readonly view: RunningSeat }) {
   const outcome = ops.find(({ op, outcome }) => op.f !== "get" && outcome !== null)?.outcome ?? null;
   const voice = voiceOf(podPicture?.preset ?? null);
@@ -66,7 +65,7 @@ export function InItsWords({ view: { ops, podPicture } }: { readonly view: Runni
 /** Every seat preloads Details, so the catalogue of presets is left until somebody opens them. */
 const PresetName = later(async () => (await import("./preset-name")).PresetName, "see the docs");
 
-/** Which system this pod is a miniature of; another tab tells more. */
+/** Names the preset that this pod models and links to its documentation. */
 export function ClusterLine({ pod }: { readonly pod: SeatPod }) {
   return (
     <p className="py-4 text-words wide:py-0">

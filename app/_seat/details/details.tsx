@@ -22,10 +22,7 @@ import { KeysTable } from "./keys-table";
 import { RulesTable } from "./rules-table";
 import { Tape } from "./tape";
 
-/**
- * One city as an instrument: who is how far away, where its log ends, what it holds, and the switch that
- * crashes it. What is needed less often follows below.
- */
+/** A student's technical view of their site: link latencies, log, keys, conflicts and crash controls. */
 export function Details({
   seat,
   view,
@@ -35,7 +32,7 @@ export function Details({
 }: {
   readonly seat: Seat;
   readonly view: SiteSeat;
-  /** The key that its student wants to see under every rule; null where he only opened Details. */
+  /** The key to compare across merge rules, if Details was opened for one. */
   readonly asked: string | null;
   readonly nameOf: NameOf;
   readonly onClose: () => void;
@@ -75,7 +72,7 @@ export function Details({
   );
 }
 
-/** True where two writes may meet that had not seen each other, and the seat can tell what became of them. */
+/** Whether the cluster accepts concurrent writes and records how it merged them. */
 function mayConflict(cluster: Cluster): cluster is Cluster & { readonly merge: MergeRule } {
   const { mode, merge } = cluster;
   return mode === "active-active" ? merge !== "certify" : mode === "quorum" && merge === "siblings";
@@ -111,7 +108,7 @@ function doingOf({ engine, state, podPicture }: SiteSeat, nameOf: NameOf): strin
   }
 }
 
-/** What is the matter with this city or this tab, worst first. */
+/** Problems with this site or tab, most severe first. */
 function Notices({ seat, onRejoin }: { readonly seat: SiteSeat; readonly onRejoin: Seat["rejoin"] }) {
   const asleep = seat.podPicture?.sites.find((site) => site.id === seat.site)?.status === "asleep";
   return (
@@ -143,7 +140,7 @@ function Notices({ seat, onRejoin }: { readonly seat: SiteSeat; readonly onRejoi
   );
 }
 
-/** The way back in, with its price; the console has the same. */
+/** Lets a diverged site discard its extra writes and rejoin. The console offers the same action. */
 function Rejoin({ onRejoin }: { readonly onRejoin: Seat["rejoin"] }) {
   const [busy, setBusy] = useState(false);
   const [refused, setRefused] = useState<string | null>(null);
@@ -170,14 +167,14 @@ const disks = [
   { value: "lost", text: "Lose disk" },
 ] as const;
 
-/** On a phone the switch stays under the thumb, and what lies below it fades away. */
+/** On a phone, pins the button to the bottom of the screen and fades out the content behind it. */
 const foot =
   "sticky bottom-0 bg-linear-to-t from-canvas from-80% to-transparent pt-6 pb-3 wide:static wide:min-w-0 wide:grow wide:py-0";
 
-/** Crashing on purpose, for those who cannot close their tab (a phone) and those who want it back. */
+/** Crashes and restarts the site without closing the tab, which is awkward on a phone. */
 function CrashRow({ seat, isDown }: { readonly seat: Seat; readonly isDown: boolean }) {
   const [disk, setDisk] = useState<"kept" | "lost">("kept");
-  // The way back stands where the way down was: a second tap of the same finger must not undo the first.
+  // Restart replaces Crash in the same position, so a double tap must not trigger both.
   const settled = useSettled(isDown ? "down" : "up");
   const button =
     "flex min-h-14.5 w-full items-center justify-center gap-2.5 rounded-3xl bg-text px-5 text-lead font-[650] tracking-[-0.02em] text-canvas disabled:opacity-45";
@@ -213,7 +210,7 @@ function CrashRow({ seat, isDown }: { readonly seat: Seat; readonly isDown: bool
   );
 }
 
-/** The writes this city held that the surviving history does not: the price of a failover, by name. */
+/** Lists this site's writes that did not survive a failover. */
 function Discarded({
   seat,
   view,
@@ -269,7 +266,7 @@ function Discarded({
   );
 }
 
-/** The engine forgets at a crash whom it has answered; this tab's own list of operations does not. */
+/** A crash erases the engine's record of acknowledgements, so restore it from this tab's operation log. */
 function withTold({ engine, ops }: SiteSeat): SiteSeat["engine"]["discarded"] {
   const told = new Set(ops.filter(({ outcome }) => outcome?.status === "ok").map(({ id }) => id));
   return engine.discarded.map((write) => (told.has(write.opId) ? { ...write, acknowledged: true } : write));

@@ -1,39 +1,38 @@
 import type { LinkInfo } from "@/lib/net/link";
 
-/** A place on the globe, in degrees. */
+/** In degrees. */
 type GlobePoint = { readonly lat: number; readonly lon: number };
 type Peer = GlobePoint & { readonly link: LinkInfo; readonly name: string; readonly leads: boolean };
 export type DialPoint = Peer &
   NamePlace & {
     readonly x: number;
     readonly y: number;
-    /** Beside the name: milliseconds, or why there are none. */
+    /** Follows the name: the round-trip time in ms, or the link's status if it is not up. */
     readonly note: string;
   };
 type Dial = {
   readonly points: readonly DialPoint[];
   readonly rings: readonly { readonly ms: number; readonly radius: number }[];
-  /** Cities that the dial has no room for. */
+  /** Number of peers omitted for lack of space. */
   readonly left: number;
 };
 
-/** What a dial has to be drawn in. */
 type DialRoom = {
-  /** Of the outermost ring. */
+  /** Radius of the outermost ring. */
   readonly radius: number;
-  /** From the middle to where names have to end. */
+  /** Half the available width; labels should stay within it. */
   readonly half: number;
-  /** The size of its type. */
+  /** Font size. */
   readonly text: number;
-  /** So many cities at most. */
+  /** Maximum number of peers to draw. */
   readonly most: number;
 };
 
 const turns = 80;
 
 /**
- * Other cities around this one: length is latency, direction is where they lie. Who leads and who is cut
- * off are always there, then the nearest.
+ * Lays out a polar chart of a site's peers: distance is round-trip time, angle is geographic bearing. The primary and
+ * unreachable peers take priority, then the nearest.
  */
 export function dialOf(me: GlobePoint, peers: readonly Peer[], room: DialRoom): Dial {
   const { radius } = room;
@@ -61,7 +60,7 @@ export function dialOf(me: GlobePoint, peers: readonly Peer[], room: DialRoom): 
   };
 }
 
-/** A round trip is a little different every time, and names that follow it cannot be read. */
+/** Stops labels from jittering as the round-trip time fluctuates. */
 function inSteps(share: number): number {
   return Math.round(share * 15) / 15;
 }
@@ -75,7 +74,7 @@ function rankOf({ leads, link }: Peer): number {
   return link.status === "up" ? (link.rttMs ?? 1e6) : -1;
 }
 
-/** Three rings at round numbers; the outermost takes in the slowest answer. */
+/** Three rings at round values, the outermost at or beyond the slowest round trip. */
 function ringsFor(slowestMs: number, radius: number) {
   const third = slowestMs / 3;
   const power = 10 ** Math.floor(Math.log10(third));
@@ -83,13 +82,13 @@ function ringsFor(slowestMs: number, radius: number) {
   return [1, 2, 3].map((n) => ({ ms: Math.round(n * step * 10) / 10, radius: (radius * n) / 3 }));
 }
 
-/** The shorter way round the globe, as on a map. */
+/** The angle on a flat map, going the shorter way round the globe. */
 function directionOf(from: GlobePoint, to: GlobePoint): number {
   const east = ((to.lon - from.lon + 540) % 360) - 180;
   return Math.atan2(to.lat - from.lat, east || 0.01);
 }
 
-/** Directions moved apart until their lines can be told from each other, as little as possible. */
+/** Nudges angles apart just enough for their lines to be distinguishable. */
 function spread(wanted: readonly number[]): readonly number[] {
   const gap = Math.min(0.5, (Math.PI * 1.9) / Math.max(1, wanted.length));
   const order = wanted.map((angle, i) => ({ angle, i })).sort((a, b) => a.angle - b.angle);
@@ -107,7 +106,7 @@ function spread(wanted: readonly number[]): readonly number[] {
   return angles;
 }
 
-/** Where a name stands: its anchor, and the middle of its line. */
+/** A label's text anchor and vertical centre. */
 type NamePlace = {
   readonly labelX: number;
   readonly labelY: number;
@@ -118,18 +117,15 @@ type Box = { readonly left: number; readonly right: number; readonly top: number
 type Room = {
   readonly half: number;
   readonly text: number;
-  /** Below the middle, where the rings have their numbers. */
+  /** The y coordinates of the ring labels, below the centre. */
   readonly marks: readonly number[];
 };
 
 const rounds = 3;
-/** What it costs a name to touch something: another name, the edge, a dot, a line. */
+/** Penalties for a label position: for what it overlaps, for pointing inwards, and per pixel away from its dot. */
 const price = { name: 500, edge: 200, dot: 120, mark: 60, line: 40, inwards: 12, away: 0.8 };
 
-/**
- * Names at the ends of lines that meet in the middle. Each stands beside its dot, or above or below it, wherever it
- * touches least; the leader's is the first to choose.
- */
+/** Gives each label the lowest-cost position around its dot, over several rounds. The primary's label goes first. */
 function placeNames<E extends End>(ends: readonly E[], room: Room): readonly (E & NamePlace)[] {
   const order = [...ends.keys()].sort((a, b) => Number(ends[b]?.leads) - Number(ends[a]?.leads));
   const boxes: (Box | null)[] = ends.map(() => null);
@@ -155,7 +151,7 @@ function placeNames<E extends End>(ends: readonly E[], room: Room): readonly (E 
   }));
 }
 
-/** The room that a name takes, with a little air around it. */
+/** Estimates a label's bounding box, with a little padding. */
 export function boxOf(label: string, { labelX, labelY, anchor }: NamePlace, text: number): Box {
   const width = label.length * text * 0.52;
   const left = labelX - { start: 0, middle: width / 2, end: width }[anchor];
@@ -212,7 +208,7 @@ export function isTouching(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
-/** True where the line from the middle to this end runs through the box. */
+/** Whether the segment from the centre to this endpoint intersects the box (slab method). */
 function isCrossed({ left, right, top, bottom }: Box, { x, y }: End): boolean {
   let [from, to] = [0, 1];
   for (const [d, low, high] of [

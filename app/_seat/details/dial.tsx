@@ -8,7 +8,7 @@ import { SiteMark } from "../../_site/site-mark";
 import type { SiteState } from "../../_site/site-state";
 import { type DialPoint, dialOf } from "./dial-layout";
 
-/** The round trip to every other city: length is latency, dashes go through the lab, a gap is cut. */
+/** Polar chart of round-trip times to the other sites. Relayed links are dashed, and cut links end in a gap. */
 export function Dial({
   view,
   mark,
@@ -154,7 +154,7 @@ function End({ point }: { readonly point: DialPoint }) {
   );
 }
 
-/** The same for who cannot see it. */
+/** Text alternative for screen readers. */
 function aloud(points: readonly DialPoint[]): string {
   const each = points.map(({ name, link }) =>
     link.status === "up"

@@ -21,7 +21,7 @@ const Feed = later(
   <p>Waiting for the lab server…</p>,
 );
 
-/** What of a city is needed less often: on a phone a list of titles. */
+/** The less commonly used sections of Details, collapsed on a phone. */
 export function Further({
   seat,
   view,
@@ -73,7 +73,7 @@ export function Further({
   );
 }
 
-/** What an expert asks for: numbers of this city's engine, by their names. */
+/** The engine's role, epoch, log position and other internal state. */
 function Facts({ view, nameOf }: { readonly view: SiteSeat; readonly nameOf: NameOf }) {
   const { engine, clock } = view;
   const role = engine.role === "primary" ? primaryTerm(view.podPicture) : engine.role;
@@ -115,13 +115,13 @@ function Facts({ view, nameOf }: { readonly view: SiteSeat; readonly nameOf: Nam
   );
 }
 
-/** Injected skew is part of the lesson and said; the estimate's error is what a verdict is widened by. */
+/** The injected skew, if any, and the clock estimate's error bound, by which the checkers widen intervals. */
 function clockWords({ errMs, skewMs }: SiteSeat["clock"]): string {
   const error = `± ${Math.max(1, Math.round(errMs))} ms`;
   return skewMs === 0 ? error : `${skewMs > 0 ? "+" : "−"}${Math.abs(skewMs) / 1000} s, ${error}`;
 }
 
-/** Every path from this site to another, and which way its messages go. */
+/** The transport, status and round-trip time of each link to another site. */
 function Links({ links, nameOf }: { readonly links: readonly LinkInfo[]; readonly nameOf: NameOf }) {
   return (
     <FoldedSection title="Network links">
@@ -156,7 +156,7 @@ const opinionWords = {
   "agreed-down": "agreed down",
 } as const;
 
-/** What this city believes of the others, where the sites watch each other or decide among themselves. */
+/** This site's failure detector state, in clusters whose sites monitor each other. */
 function Monitor({ monitor, nameOf }: { readonly monitor: Beliefs; readonly nameOf: NameOf }) {
   const { vote, tilted, opinions, doing } = monitor;
   return (

@@ -10,7 +10,7 @@ import { type NameOf, valueWords } from "../../_site/names";
 const first = 4;
 const most = 200;
 
-/** What this city holds: a few keys at a glance, all of them on request. A city may hold 10,000. */
+/** This site's keys and values. Even the expanded list is capped, because a site may hold 10,000. */
 export function KeysTable({
   keys,
   nameOf,
@@ -59,7 +59,7 @@ export function KeysTable({
   );
 }
 
-/** What students write stands before what the world's clients do; each by name. */
+/** Sorts keys written by students before background traffic, then alphabetically. */
 function byPeopleFirst(
   [a, { version: mine }]: [string, KeyState],
   [b, { version: theirs }]: [string, KeyState],
@@ -68,7 +68,7 @@ function byPeopleFirst(
   return Number(isWorlds(mine)) - Number(isWorlds(theirs)) || (a < b ? -1 : 1);
 }
 
-/** Values that stand side by side are drawn so, one below the other. */
+/** A key's value, or the list of its siblings. */
 function Value({ state, nameOf }: { readonly state: KeyState; readonly nameOf: NameOf }) {
   const siblings = siblingsOf(state);
   if (siblings === null) return <span translate="no">{valueWords(state.value, nameOf)}</span>;

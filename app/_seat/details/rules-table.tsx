@@ -14,12 +14,12 @@ import { type NameOf, valueWords } from "../../_site/names";
 
 type Merges = EngineSnapshot["merges"];
 
-/** What most people have heard of; the others are a tap away. */
+/** The best-known rules. The others are behind "More rules". */
 const common: readonly MergeRule[] = ["lww", "lww-hlc", "siblings", "crdt", "app"];
 
 /**
- * One key under every merge rule, fed by the same writes. A rule opens to say what it lost, and why. `asked` is the
- * key that somebody came here for: then this is the first thing to be seen.
+ * Compares a key's value under every merge rule, given the same writes. Each row expands to list what that rule lost
+ * and why. If `asked` names a key, it is preselected and the table scrolls into view.
  */
 export function RulesTable({
   engine,
@@ -98,7 +98,6 @@ export function RulesTable({
   );
 }
 
-/** What a colour of the bars stands for. */
 function BarKey({ className, children }: { readonly className: string; readonly children: string }) {
   return (
     <span>
@@ -139,7 +138,7 @@ function RuleRow({
             <span aria-hidden="true" className="flex gap-0.5">
               {bars.map((bar, i) => (
                 <span
-                  // biome-ignore lint/suspicious/noArrayIndexKey: parts of one bar, in their order.
+                  // biome-ignore lint/suspicious/noArrayIndexKey: the order is fixed.
                   key={i}
                   style={{ width: `${bar.share * 100}%` }}
                   className={cx(
@@ -155,7 +154,7 @@ function RuleRow({
             translate="no"
             className={cx(
               "text-right font-[650] tracking-[-0.02em]",
-              // What is no count has the room of the bars.
+              // Non-numeric values also take up the bar's column.
               bars.length > 0 ? "max-w-45 truncate" : "col-span-2 py-0.5 leading-tight text-balance",
               lost.length > 0 && "text-diverged",
             )}
@@ -187,8 +186,8 @@ const shortNames: Partial<Readonly<Record<MergeRule, string>>> = {
 type Bar = { readonly share: number; readonly isLater: boolean; readonly apart: boolean };
 
 /**
- * A count as a bar, made of what last write wins keeps and of what it loses; values side by side stand apart.
- * What is no count has none.
+ * Splits a count into bar segments: what last-write-wins keeps (`isLater`) and what it loses. Siblings are drawn with
+ * a gap between them (`apart`). Empty for non-numeric values.
  */
 function barsOf(merges: Merges, key: string, value: Json): readonly Bar[] {
   const all = merges.crdt?.[key];

@@ -5,12 +5,15 @@ import { Section } from "../../_kit/section";
 import { useSize } from "../../_kit/use-size";
 import type { NameOf } from "../../_site/names";
 
-/** About as wide as one write is drawn: as many as fit, and they fill the line. */
+/** Approximate width of one log entry in px. Cells stretch to fill the row. */
 const cellWidth = { phone: 17, laptop: 20 };
 const gap = 2.5;
 const lostShown = 8;
 
-/** The end of the log: a new leader at the line, what is not here yet at the right, what was lost below. */
+/**
+ * Draws the tail of the replication log. A vertical line marks the latest epoch change, hollow cells are entries not
+ * yet received, and dashed cells below are discarded writes.
+ */
 export function Tape({
   engine,
   clockErrMs,
@@ -56,7 +59,7 @@ function Cells({
   readonly nameOf: NameOf;
 }) {
   const line = (newFrom ?? 0) * step - 1.2;
-  // A reign that has only just begun has its name before the line, where there is room.
+  // A recent epoch has no space for its label on the right of the line.
   const isLate = width - line < 130;
   const reign = (it: Model["now"]) => (it === null ? "" : `epoch ${it.epoch}, ${nameOf(it.by)}`);
   const lostWords = `${lost} lost${before === null ? "" : ` with ${nameOf(before.by)}`}`;
@@ -96,7 +99,7 @@ function Cells({
       )}
       {Array.from({ length: Math.min(lost, lostShown) }, (_, i) => (
         <rect
-          // biome-ignore lint/suspicious/noArrayIndexKey: alike, and none has a name here.
+          // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
           key={i}
           x={line + 2.2 + i * step}
           y={tall + 8}
@@ -133,19 +136,19 @@ function Cells({
   );
 }
 
-/** One write at the end of the log. */
+/** One log entry. */
 type Cell = { readonly lsn: number; readonly epoch: number; readonly state: "here" | "missing" };
 type Model = {
   readonly cells: readonly Cell[];
-  /** Where the present reign begins among the cells; null where all are of one reign. */
+  /** Index of the current epoch's first cell; null if all cells belong to one epoch. */
   readonly newFrom: number | null;
   readonly before: { readonly epoch: number; readonly by: string } | null;
   readonly now: { readonly epoch: number; readonly by: string } | null;
-  /** Writes that ended with the reign before. */
+  /** Number of writes that this site has discarded. */
   readonly lost: number;
 };
 
-/** The last `count` places of the log, with those that this site knows of and has not got yet. */
+/** The last `count` log positions, including entries that this site knows about but has not received. */
 export function tapeOf(engine: EngineSnapshot, count: number): Model {
   const { position, reigns, discarded } = engine;
   const missing = Math.min(engine.lagOps ?? 0, Math.floor(count / 3));

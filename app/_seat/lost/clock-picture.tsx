@@ -1,17 +1,17 @@
 import { textWidth } from "../../_map/names";
 
-/** When one write was made, on a line of time. */
+/** A point on the timeline. */
 type Moment = {
   readonly who: string;
-  /** What it is, below the name: "lost", "real time", "timestamp". */
+  /** Caption below the name, such as "lost", "real time" or "timestamp". */
   readonly what: string;
   readonly atMs: number;
   readonly hollow?: boolean;
 };
 
 /**
- * Two or three moments in their order, with the time of each. `ahead` draws how a fast clock carried the
- * first to where the last stands.
+ * Timeline of two or three evenly spaced moments. `ahead` labels an arrow from the first to the last, which shows how
+ * a clock shifted a write's timestamp. `aloud` is the text alternative.
  */
 export function ClockPicture({
   moments,
@@ -70,14 +70,14 @@ export function ClockPicture({
   );
 }
 
-/** Names as large as they stand beside each other: the outer ones at the ends of the line, a third in its middle. */
+/** The largest font size, up to 17, at which the names do not overlap. */
 function nameSize(names: readonly string[]): number {
   const [first = 0, second = 0, third] = names.map(textWidth);
   const taken = third === undefined ? first + second : 2 * Math.max(first, third) + second;
   return Math.min(17, Math.floor((10 * 296) / taken) / 10);
 }
 
-/** Words at the ends of the line stay inside the picture. */
+/** Aligns the outer labels inwards so that they are not clipped. */
 function edges(i: number, count: number, x: number): readonly [number, "start" | "middle" | "end"] {
   if (i === 0) return [0, "start"];
   return i === count - 1 ? [306, "end"] : [x, "middle"];

@@ -13,7 +13,7 @@ import { Me, markOf } from "../me";
 import { comparisonOf, mergeWords } from "../offline";
 import { whyLost } from "./why";
 
-/** Writes that this student was told are saved, and that nobody has any more: how many, and why. */
+/** Tells a student how many of their acknowledged writes were lost, and why. */
 export function LostScene({
   view,
   losses,
@@ -40,9 +40,9 @@ export function LostScene({
     nameOf,
   });
   const others = losses.filter((loss) => loss !== newest && loss.why.kind === newest.why.kind).length;
-  /** The lesson made this write itself, so it is not the student's own. */
+  /** The lesson made this write on the city's behalf. */
   const watches = view.act?.task.do === "none";
-  /** A counter under last write wins: one side's total replaced the other's. */
+  /** A counter under last-write-wins: one side's total replaced the other's. */
   const isOneTotal =
     newest.what.f === "increment" && (newest.why.kind === "other-side" || newest.why.kind === "overwritten");
   // In an act the projector shows the total, so the phone does too, even if it has shown some of them before.
@@ -80,7 +80,7 @@ export function LostScene({
   );
 }
 
-/** What became of a student's writes in an act that ended while they were away. */
+/** Reports on a student's writes in an act that ended while they were away. */
 export function MissedActScene({
   view,
   act,
@@ -125,7 +125,7 @@ export function MissedActScene({
   );
 }
 
-/** A torn-off receipt: why a saved write is gone, as a picture and one sentence. */
+/** Explains a lost write with a diagram and text, styled as a paper receipt. */
 function Receipt({
   title,
   picture,
@@ -137,7 +137,7 @@ function Receipt({
 }) {
   return (
     <div
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: a small phone scrolls it, and then the keyboard must.
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on small screens, so it must be focusable.
       tabIndex={0}
       className="-mx-6 min-h-32 flex-1 overflow-y-auto px-6 pb-7"
     >

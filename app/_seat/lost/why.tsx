@@ -7,13 +7,12 @@ import { seconds } from "../../_kit/format";
 import type { NameOf } from "../../_site/names";
 import { ClockPicture } from "./clock-picture";
 
-/** Why one saved write is gone: a few words, a picture, one sentence. */
 type Why = { readonly title: string; readonly picture: ReactNode; readonly text: string };
 
-/** A clock that is off by less decides nothing that a student could see. */
+/** Smaller differences in time are not worth showing to a student. */
 const fastMs = 100;
 
-/** `me` is the seat's own city: it is called "you". `leader` leads now, as far as is known. */
+/** Explains a lost write to its author. `me` is addressed as "you"; `leader` is the current primary, if known. */
 export function whyLost(
   { why, savedBy }: LostWrite,
   {
@@ -45,7 +44,7 @@ export function whyLost(
       };
     }
     case "overwritten":
-      // Its own city may have written again, for somebody else: that is not "you".
+      // Never "you": the student's own site may have written on behalf of another client.
       return overwritten(why, nameOf(why.by));
     case "other-side": {
       const by = who(why.by);
@@ -80,7 +79,7 @@ export function whyLost(
   }
 }
 
-/** Of two concurrent writes the merge rule kept the other one, and not because of a clock. */
+/** A merge rule chose the other of two concurrent writes, for a reason unrelated to clocks. */
 function oneOfTwo(by: string): Why {
   return {
     title: `${by}’s write was kept`,
@@ -127,14 +126,14 @@ function overwritten({ mineMs, theirsMs, aheadMs }: Overwritten, by: string): Wh
   };
 }
 
-/** Two logs that agreed once: the old leader's ends with the write that nobody else has. */
+/** Two logs with a common prefix. The old primary's ends with the write that the new one lacks. */
 function LogPicture({
   old,
   next,
   aloud,
 }: {
   readonly old: string;
-  /** Who leads now; null where that is not known. */
+  /** The new primary's name, if known. */
   readonly next: string | null;
   readonly aloud: string;
 }) {
@@ -166,7 +165,7 @@ function LogPicture({
   );
 }
 
-/** Two halves wrote apart from each other, and one of them is kept. */
+/** Two sides of a partition, only one of whose writes were kept. */
 function SidesPicture({
   lost,
   kept,
@@ -204,7 +203,7 @@ function SidesPicture({
   );
 }
 
-/** Two writes on their way to one place, and which of them stands there. */
+/** Two writes to the same key, and the one that was kept. */
 function PlacePicture({ by, aloud }: { readonly by: string; readonly aloud: string }) {
   return (
     <svg viewBox="0 0 306 132" role="img" aria-label={aloud} className="mt-4 w-full">
@@ -240,7 +239,7 @@ function PlacePicture({ by, aloud }: { readonly by: string; readonly aloud: stri
   );
 }
 
-/** Three disks. The one that is gone was the only one with this write. */
+/** A lost disk that held the write, beside two surviving disks that do not. */
 function DiskPicture({ owner, aloud }: { readonly owner: string; readonly aloud: string }) {
   return (
     <svg viewBox="0 0 306 124" role="img" aria-label={aloud} className="mt-4 w-full">
@@ -273,7 +272,7 @@ function Disk({ x }: { readonly x: number }) {
   );
 }
 
-/** The mark of a write that is gone, the same in every picture of a receipt. */
+/** The symbol for the lost write in these diagrams. */
 function LostMark({ x, y }: { readonly x: number; readonly y: number }) {
   return (
     <rect

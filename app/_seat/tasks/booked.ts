@@ -3,8 +3,8 @@ import { valuesIn } from "@/lib/protocol/siblings";
 import type { RunningSeat } from "@/lib/session/view-model";
 
 /**
- * Who holds a place, by this city's copy of the data; where the copy has no owner, by the result of this student's
- * last try. A city that is cut off has a stale copy, in which taken places look free.
+ * Who holds a place according to the local replica, falling back to the student's last attempt to book it. A
+ * partitioned replica is stale, so booked places may look free.
  */
 export function bookedBy(view: RunningSeat, key: string): string | null {
   const copied = view.part === "site" ? ownersIn(view.engine.keys[key]?.value ?? null)[0] : undefined;
@@ -14,15 +14,15 @@ export function bookedBy(view: RunningSeat, key: string): string | null {
   return ownersIn(last?.outcome?.value ?? null)[0] ?? null;
 }
 
-/** All who hold a place: more than one where both halves of a cut network gave it away. */
+/** A place has several owners if it was booked on both sides of a partition. */
 export function ownersIn(value: Json): readonly string[] {
   return (valuesIn(value) ?? [value]).filter((owner) => typeof owner === "string");
 }
 
-/** A place that was given to this city and to another one. */
+/** A place booked by both this city and `other`. */
 export type TwiceBooked = { readonly place: string; readonly other: string };
 
-/** The newest place that this city was told is its own, and somebody else was told the same. */
+/** The latest place for which both this city's booking and another's were acknowledged. */
 export function twiceBooked(view: RunningSeat, taskKey: string): TwiceBooked | null {
   for (const { op, id, outcome } of view.ops) {
     if (op.f !== "cas" || outcome?.status !== "ok" || !op.key.startsWith(`${taskKey}-`)) continue;
@@ -38,7 +38,7 @@ function otherOwner(view: RunningSeat, key: string, mine: string): string | null
   if (view.part !== "site") return null;
   const beside = ownersIn(view.engine.keys[key]?.value ?? null).find((owner) => owner !== view.site);
   if (beside !== undefined) return beside;
-  // Last write wins kept this city's: the other one's is on record as overwritten by it.
+  // If last-write-wins kept this city's booking, the other one has a receipt that names it as the winner.
   const beaten = view.engine.receipts.find((receipt) => receipt.key === key && receipt.by === mine);
   return beaten?.op.split(".")[0] ?? null;
 }

@@ -2,19 +2,16 @@ import { canonicalJson, type Json } from "@/lib/kernel/json";
 import { valuesIn } from "@/lib/protocol/siblings";
 import type { RunningSeat } from "@/lib/session/view-model";
 
-/** One line of the shared page, and who wrote it where that is known. */
+/** A line of the shared page and its author, if known. */
 export type Line = {
   readonly text: string;
   readonly by: string | null;
   readonly isLost: boolean;
-  /** Acknowledged, and missing in what this city reads: a stale read. */
+  /** Acknowledged but missing from what this city read: a stale read. */
   readonly isAwaited?: boolean;
 };
 
-/**
- * The shared page as every line that was saved, with those marked that last write wins has lost. Null where
- * this city knows only one version of the page.
- */
+/** Every line that the CRDT kept, marking those that last-write-wins lost. Null unless this site tracks both rules. */
 export function linesUnderBoth(view: RunningSeat, key: string): readonly Line[] | null {
   if (view.part !== "site") return null;
   const { crdt, lww } = view.engine.merges;
@@ -26,19 +23,16 @@ export function linesUnderBoth(view: RunningSeat, key: string): readonly Line[] 
   }));
 }
 
-/** The page as this city shows it. */
+/** The lines in a page's value. */
 export function linesOf(value: Json): readonly Line[] {
   return partsOf(value).map((part) => ({ ...lineOf(part), isLost: false }));
 }
 
-/**
- * For acts in which each city writes a page of its own: the other cities' lines, as far as they have been replicated
- * to this city.
- */
+/** In acts where each city writes its own page: the other cities' lines that have replicated to this site. */
 export function linesOfOthers(view: RunningSeat, key: string): readonly Line[] {
   const isOwn = key.endsWith(`-${view.site}`);
   const readFrom = view.podPicture?.view.cluster.readFrom;
-  // A token holds a read back for the reader's own writes only.
+  // Token reads count as local here: a session token waits only for the reader's own writes.
   if (!isOwn || view.part !== "site" || (readFrom !== "local" && readFrom !== "token")) return [];
   const pages = key.slice(0, -view.site.length);
   return Object.entries(view.engine.keys)
@@ -46,7 +40,7 @@ export function linesOfOthers(view: RunningSeat, key: string): readonly Line[] {
     .flatMap(([, { value }]) => linesOf(value));
 }
 
-/** A replicated set has no order. This gives a page one: the order in which its lines were first seen here. */
+/** A replicated set is unordered, so the returned function sorts lines by when this tab first saw them. */
 export function createArrivalOrder(): (lines: readonly Line[]) => readonly Line[] {
   const arrivals = new Map<string, number>();
   function arrivalOf({ by, text }: Line): number {
@@ -63,8 +57,8 @@ export function createArrivalOrder(): (lines: readonly Line[]) => readonly Line[
 }
 
 /**
- * Puts this student's own lines last, the newest at the end, so that they are found at once. `isFresh`: the
- * page was read after the last own write was acknowledged, so what is missing in it is a stale read.
+ * Moves the student's own lines to the end, oldest first, so that they are easy to find. `isFresh` means that the
+ * read followed their last acknowledged write, so a missing line is a stale read.
  */
 export function withMineLast(
   lines: readonly Line[],
@@ -87,7 +81,7 @@ function partsOf(value: Json): readonly Json[] {
   return (valuesIn(value) ?? [value]).flatMap((page) => (Array.isArray(page) ? page : []));
 }
 
-/** What stands in one part of a page, and who wrote it. */
+/** Parses one element of a page's set. */
 export function lineOf(part: Json): { readonly text: string; readonly by: string | null } {
   if (typeof part === "object" && part !== null && !Array.isArray(part)) {
     const { line, by } = part as { readonly line?: Json; readonly by?: Json };

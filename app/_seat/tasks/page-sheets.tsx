@@ -14,7 +14,7 @@ function tintOf(by: string, sides: readonly SeatSide[]): string {
   return (side && tints[toneOfSide(sides, side)]) ?? "bg-sunken";
 }
 
-/** The same lines twice, row beside row: merged, and as last write wins keeps them. */
+/** The shared page under a CRDT and under last-write-wins, side by side. */
 export function PageSheets({ lines, ...writers }: { readonly lines: readonly Line[] } & Writers) {
   const lost = lines.filter(({ isLost }) => isLost).length;
   const later = laterSide(lines, writers.sides);
@@ -38,7 +38,7 @@ export function PageSheets({ lines, ...writers }: { readonly lines: readonly Lin
   );
 }
 
-/** Whose page has replaced the other's: known where everything that is lost was written on one of two sides. */
+/** The side whose version won. Known only if there are two sides and all lost lines came from one of them. */
 function laterSide(lines: readonly Line[], sides: Writers["sides"]): string | null {
   const losers = new Set(lines.filter(({ isLost }) => isLost).map(({ by }) => sideOf(sides, by ?? "")));
   const [loser, ...others] = losers;
@@ -74,7 +74,7 @@ function Sheet({
       >
         {lines.map(({ text, by, isLost }, i) => (
           <li
-            // biome-ignore lint/suspicious/noArrayIndexKey: two lines may say the same.
+            // biome-ignore lint/suspicious/noArrayIndexKey: two lines may have the same text.
             key={i}
             className="relative flex min-h-[min(5.125rem,10dvh)] items-center gap-2.5 border-t border-line text-[min(1.5625rem,1.9vw)] leading-tight tracking-[-0.015em]"
           >
@@ -101,10 +101,10 @@ function Sheet({
   );
 }
 
-/** So many of a page are drawn, the newest: a phone has other work, and nobody reads further. */
+/** Only the newest lines are rendered, to save work on a phone. */
 const drawnMost = 40;
 
-/** One list, with the lines struck out that last write wins has lost. */
+/** The shared page as one list, with lines lost under last-write-wins struck through. */
 export function PageSheet({
   lines,
   nameOf,
@@ -112,9 +112,9 @@ export function PageSheet({
   keepsHeight,
 }: {
   readonly lines: readonly Line[];
-  /** A laptop has both versions of the page beside it. */
+  /** Hides the list on a laptop, which shows both versions instead. */
   readonly onPhone?: boolean;
-  /** Under a long prompt the page scrolls, or there would never be room for the lines. */
+  /** Reserves a minimum height, because a long prompt would otherwise leave no space for the lines. */
   readonly keepsHeight: boolean;
 } & Pick<Writers, "nameOf">) {
   if (lines.length === 0) return null;
@@ -128,7 +128,7 @@ export function PageSheet({
         tabIndex={0}
         className={cx(
           "my-[min(1.25rem,2.4dvh)] h-[calc(100%-2*min(1.25rem,2.4dvh))] overflow-y-auto rounded-2xl bg-surface px-4.5 py-3",
-          // A strip in which no line can be read says nothing.
+          // Hide the list when it is too short to show a line.
           "[@container_(height<6rem)]:hidden",
           onPhone && "wide:invisible",
         )}
@@ -146,7 +146,7 @@ export function PageSheet({
             .reverse()
             .map(({ text, by, isLost, isAwaited }, i) => (
               <li
-                // biome-ignore lint/suspicious/noArrayIndexKey: two lines may say the same.
+                // biome-ignore lint/suspicious/noArrayIndexKey: two lines may have the same text.
                 key={i}
                 className="mt-1.5 flex items-baseline gap-2 border-t border-line pt-1.5 text-lg leading-tight"
               >

@@ -12,7 +12,7 @@ import type { NameOf } from "../../_site/names";
 import { DoButton } from "../do-button";
 import { bookedBy } from "./booked";
 
-/** The control of a task: one button where one is enough. */
+/** The input for a task: a Vote button, a text field, or a grid of seats or goods. */
 export function TaskControl({
   view,
   task,
@@ -22,7 +22,7 @@ export function TaskControl({
 }: {
   readonly view: RunningSeat;
   readonly task: ActTask;
-  /** What this city shows of the task's key. */
+  /** The value of the task's key as this city sees it. */
   readonly value: Json;
   readonly nameOf: NameOf;
   readonly onDo: (deed: TaskDeed) => void;
@@ -53,11 +53,10 @@ export function TaskControl({
   }
 }
 
-/** How a field looks that is one shape with the button below it. */
 const boxField =
   "h-17 min-w-0 border-2 border-b-0 border-(--do) bg-surface px-5 text-field text-text placeholder:text-muted";
 
-/** Fields and the button that does it, in one shape. */
+/** A form whose fields are visually joined to the submit button. */
 function Box({
   button,
   onSubmit,
@@ -87,7 +86,7 @@ function Box({
   );
 }
 
-/** A key, its value and the button that writes it, in one shape. */
+/** Writes any key and value. */
 export function KeyBox({ onRun }: { readonly onRun: (op: Operation) => void }) {
   const [key, setKey] = useState("x");
   const [value, setValue] = useState("");
@@ -118,7 +117,7 @@ export function KeyBox({ onRun }: { readonly onRun: (op: Operation) => void }) {
   );
 }
 
-/** One field and its button, in one shape: what is typed goes where the button says. */
+/** Submits one line of text, then clears the field. */
 function WriteBox({
   label,
   button,
@@ -154,7 +153,7 @@ function WriteBox({
   );
 }
 
-/** Book one of the last seats: free ones can be tapped, the others say whose they are. */
+/** A grid of seats. Free ones can be booked; the others show their owner. */
 function BookTask({
   view,
   taskKey,
@@ -198,7 +197,7 @@ function BookTask({
   );
 }
 
-/** Fill a cart, or take things out of it again: one tap each, and what lies in it looks full. */
+/** A grid of goods, each of which toggles in and out of the cart. */
 function CartTask({
   value,
   find,
@@ -243,7 +242,7 @@ function findIn({ podPicture, site }: RunningSeat): string | null {
   );
 }
 
-/** What lies in a cart; where several carts stand side by side, all that is in any of them. */
+/** The items in a cart, or in all of its siblings. */
 function itemsOf(value: Json): readonly string[] {
   const carts = valuesIn(value) ?? [value];
   return carts.flatMap((cart) =>

@@ -13,7 +13,7 @@ import { bookedBy } from "./booked";
 import { createArrivalOrder, linesOf, linesOfOthers, linesUnderBoth, withMineLast } from "./lines";
 import { PageSheet, PageSheets } from "./page-sheets";
 
-/** What a task shows besides its control: a quiet sentence, and a page that needs room. */
+/** A task's supporting text (`say`) and its content for the `middle` and `beside` slots of `Frame`. */
 type TaskParts = { readonly say: string | null; readonly middle?: ReactNode; readonly beside?: ReactNode };
 
 function bookWords(view: RunningSeat, key: string): string {
@@ -25,7 +25,7 @@ function bookWords(view: RunningSeat, key: string): string {
     : `All seats are taken, ${countWord(mine).toLowerCase()} of them by you.`;
 }
 
-/** For a customer, whose city has no copy: how many cities keep the data. */
+/** Tells a client-only seat which cities store the data. */
 function customerWords({ podPicture }: RunningSeat, nameOf: NameOf): string {
   const [first, ...others] = podPicture?.view.members ?? [];
   if (first === undefined) return "Vote as often as you like.";
@@ -34,7 +34,7 @@ function customerWords({ podPicture }: RunningSeat, nameOf: NameOf): string {
   return `${keepers} the votes. You are a client.`;
 }
 
-/** Where a few cities decide for all, each is told whether it is one of them. */
+/** If only some members vote, says whether this site is one of them. */
 function whoDecides({ podPicture, site }: RunningSeat): string {
   if (podPicture === null) return "";
   const voters = votersOf(podPicture.view);
@@ -45,7 +45,7 @@ function whoDecides({ podPicture, site }: RunningSeat): string {
     : `You are a learner: you replicate from the ${few} voting members. `;
 }
 
-/** The total of the votes in this city's own copy; null where it has none. */
+/** The local replica's vote total, if it has one. */
 export function totalWords(value: Json): string | null {
   return typeof value === "number" ? `Your city’s total: ${value}.` : null;
 }
@@ -54,7 +54,7 @@ export function taskParts(
   view: RunningSeat,
   task: ActTask,
   { value, isFresh, inOrder }: TaskValue,
-  /** How the network is cut, or was last. */
+  /** The sides of the current or most recent partition. */
   sides: readonly SeatSide[],
   nameOf: NameOf,
 ): TaskParts {
@@ -92,7 +92,10 @@ export function taskParts(
   }
 }
 
-/** What the city itself holds, where a class only watches: in a cut network each half sees its own. What has no room is left out whole. */
+/**
+ * Up to three local keys, for acts without a task, so that each side of a partition sees its own values. Entries that
+ * do not fit are hidden entirely.
+ */
 function HeldHere({ view, nameOf }: { readonly view: RunningSeat; readonly nameOf: NameOf }) {
   const held = view.part === "site" ? Object.entries(view.engine.keys).slice(0, 3) : [];
   return (
@@ -114,17 +117,17 @@ function HeldHere({ view, nameOf }: { readonly view: RunningSeat; readonly nameO
   );
 }
 
-/** Where the city's own copy is not what a read returns, the value is polled, as an application's page would do. */
+/** If reads are not served locally, the value is polled, as a web application would do. */
 const readEveryMs = 5_000;
 
 type TaskValue = {
   readonly value: Json;
-  /** It was read after the last write of this seat had been answered. */
+  /** The value was read after this seat's last write completed. */
   readonly isFresh: boolean;
   readonly inOrder: ReturnType<typeof createArrivalOrder>;
 };
 
-/** What this city shows of the task's key: its own copy, or what it last read elsewhere; null while unknown. */
+/** The task key's value as this city sees it: from the local replica or the last remote read. Null until known. */
 export function useTaskValue(seat: Seat, view: RunningSeat, { do: deed, key }: ActTask): TaskValue {
   const reads = (deed === "write" || deed === "cart") && asksOthers(view);
   const [read, setRead] = useState<{ readonly value: Json; readonly after: unknown } | null>(null);
@@ -132,7 +135,7 @@ export function useTaskValue(seat: Seat, view: RunningSeat, { do: deed, key }: A
   const redactor = useRedactor(view.picture);
   const latest = useRef(0);
   const [inOrder] = useState(createArrivalOrder);
-  // What was just written is read again at once.
+  // Also reads immediately after each write.
   useEffect(() => {
     if (!reads) return;
     async function look(): Promise<void> {
@@ -152,7 +155,7 @@ export function useTaskValue(seat: Seat, view: RunningSeat, { do: deed, key }: A
     : { value: own, isFresh: !reads, inOrder };
 }
 
-/** True for a customer, which has no copy, and where reads go to the leader or to a quorum. */
+/** True for a client-only seat, and when reads go to the primary or a quorum. */
 function asksOthers({ part, podPicture }: RunningSeat): boolean {
   if (part !== "site" || podPicture === null) return part === "customer";
   const { mode, readFrom } = podPicture.view.cluster;

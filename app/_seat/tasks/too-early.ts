@@ -6,10 +6,9 @@ type Offer = Pick<RunningSeat, "podPicture" | "cannotWrite"> & {
 };
 
 /**
- * True while the task of a new act should not be offered yet, since its cluster is still starting: a refused write
- * would look like the failure that the class waits for. One city that takes writes is enough. Only in an act about
- * the last free seats everybody waits for all cities, or the first ones would have taken the seats before the others
- * could try.
+ * Whether to hold back an act's task while its cluster starts, since a rejected write would look like the fault that
+ * the class is expecting. One writable site is normally enough. A booking task waits for all sites, or the first
+ * students would take every seat before the others could try.
  */
 export function isTooEarly({ act, podPicture, cannotWrite }: Offer): boolean {
   if (act?.isForming !== true) return false;
