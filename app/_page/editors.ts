@@ -43,6 +43,7 @@ function exceedsLimit(before: number, after: number): boolean {
   return after > limits.pageChars && after > before;
 }
 
+/** A CodeMirror editor bound to the Yjs text. While `isMirrored`, local edits also go to the last-write-wins draft. */
 export function createMergedEditor(
   parent: HTMLElement,
   {
@@ -95,6 +96,7 @@ export function createMergedEditor(
   });
 }
 
+/** A CodeMirror editor bound to the last-write-wins draft. */
 export function createLwwEditor(parent: HTMLElement, { draft, onLengthCheck }: EditorOptions): EditorView {
   const isLocalEdit = (change: Transaction) => change.docChanged && !change.annotation(Transaction.remote);
 

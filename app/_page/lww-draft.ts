@@ -1,6 +1,6 @@
 import type { Seat } from "@/lib/session/view-model";
 
-/** The whole-value copy of the page, with what was typed here and is not stored yet. */
+/** The last-write-wins version of the shared page, including local edits that are not yet stored. */
 export type LwwDraft = {
   readonly read: () => string;
   readonly subscribe: (listener: () => void) => () => void;
@@ -8,13 +8,12 @@ export type LwwDraft = {
 };
 
 const quietMs = 400;
-/** How long a write may take to come back before the stored value is shown again. */
+/** How long to wait for a write to appear in the store before reverting to the stored value. */
 const patienceMs = 2_000;
 
 /**
- * Gathers keystrokes into one write of the whole value after a short silence, as an application that
- * saves a form would. Until the value changes in the store, the person goes on seeing what they typed;
- * a write that does not arrive is undone on the page after a while, since it did not happen.
+ * Debounces keystrokes into a write of the whole value, like a form with autosave. The draft is shown optimistically
+ * until the stored value changes, and discarded if the write times out.
  */
 export function createLwwDraft(seat: Seat): LwwDraft {
   const listeners = new Set<() => void>();

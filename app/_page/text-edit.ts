@@ -4,8 +4,8 @@ import { isBetweenCharacters, spliced } from "@/lib/kernel/characters";
 export type TextEdit = { readonly at: number; readonly remove: number; readonly insert: string };
 
 /**
- * The one edit that turns `before` into `after`: what stands between their common beginning and
- * their common end. A character, be it made of several as a flag is, is replaced whole. Null when equal.
+ * The single edit that turns `before` into `after`, found by trimming their common prefix and suffix. Never splits a
+ * grapheme cluster, such as a flag emoji. Null if the texts are equal.
  */
 export function editBetween(before: string, after: string): TextEdit | null {
   if (before === after) return null;
