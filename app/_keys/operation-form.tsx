@@ -20,7 +20,7 @@ const fieldLooks: Record<FieldName, { label: string; numeric: boolean; start: st
   length: { label: "Length", numeric: true, start: "1" },
 };
 
-/** What each operation asks for, and how it is made of what was typed. */
+/** For each verb: its label, its input fields and how to build the operation from them. */
 const verbs: Record<
   Verb,
   { text: string; fields: readonly FieldName[]; make: (key: string, d: Draft) => Operation }
@@ -78,7 +78,7 @@ const emptyDraft: Draft = Object.fromEntries(
   Object.entries(fieldLooks).map(([name, { start }]) => [name, start]),
 ) as Draft;
 
-/** One form for every operation of the lab: choose, name a key, run. Keeps what was typed for the next one. */
+/** Form for running any operation on a key. Inputs keep their values between runs. */
 export function OperationForm({
   onRun,
   knownKeys,

@@ -6,7 +6,7 @@ import { operationText, shortValue } from "../_kit/format";
 import { FoldedSection } from "../_kit/section";
 import type { NameOf } from "../_site/names";
 
-/** What became of this seat's operations, newest first. */
+/** This seat's operations and their outcomes, newest first. */
 export function OperationLog({ ops, nameOf }: { readonly ops: readonly OpLine[]; readonly nameOf: NameOf }) {
   return (
     <FoldedSection title="Your operations" aside={<Tally ops={ops} />}>
@@ -59,7 +59,7 @@ function consequence(line: OpLine, nameOf: NameOf): ReactNode {
   );
 }
 
-/** The newest operation's outcome, next to the form that made it. */
+/** The outcome of the latest operation, shown beside the form. */
 export function OperationResult({
   line,
   nameOf,
@@ -83,7 +83,7 @@ export function OperationResult({
 
 type Kind = Outcome["status"] | "waiting";
 
-/** An outcome by shape and word; `unknown` is never drawn like either of the others. */
+/** Each outcome has its own shape and label, so that `unknown` cannot be mistaken for success or failure. */
 const looks: Record<Kind, { icon: typeof Check; className: string; word: string }> = {
   ok: { icon: Check, className: "border-transparent bg-replica text-replica-ink rounded-full", word: "ok" },
   fail: { icon: X, className: "border-dead text-text rounded-[3px]", word: "failed" },
