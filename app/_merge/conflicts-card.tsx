@@ -19,7 +19,7 @@ import { choicesOf } from "./siblings";
 const openShown = 10;
 const decidedShown = 8;
 
-/** The conflicts feed: keys that wait for a person, those a rule settles, and what was decided last and why. */
+/** Lists conflicts that need manual resolution, keys merged by application rules, and recent merge decisions. */
 export function ConflictsCard({
   engine,
   cluster,
@@ -77,7 +77,6 @@ export function ConflictsCard({
   );
 }
 
-/** What the rule did last: the key, the write it was done to, and why. */
 function DecidedLast({
   receipts,
   nameOf,
@@ -125,8 +124,8 @@ const outcomeWords: Readonly<Record<Receipt["outcome"], string>> = {
 };
 
 /**
- * Newest first. Two writes that met have a receipt each: what was kept is told by what it was kept from, and
- * what both say is told once.
+ * The latest decisions, newest first. Both writes in a conflict have a receipt, so this drops the winner's, which the
+ * loser's already covers, and any repeated explanation.
  */
 function decisionsOf(receipts: readonly Receipt[], merge: Receipt["merge"]): readonly Receipt[] {
   const inForce = receipts.filter((receipt) => receipt.merge === merge);

@@ -10,7 +10,7 @@ import { inWords } from "../_site/in-words";
 import type { NameOf } from "../_site/names";
 import { settle, siblingsOf } from "./siblings";
 
-/** One key with several values: choose one of them, or write the one that they should have been. */
+/** Resolves a key's conflict by choosing one of its values or entering a new one. */
 export function SettleForm({
   name,
   values,
@@ -20,10 +20,10 @@ export function SettleForm({
   nameOf,
 }: {
   readonly name: string;
-  /** All there is to choose from, what is shown first. */
+  /** The conflicting values, with the winner first if there is one. */
   readonly values: readonly Json[];
   readonly state: KeyState;
-  /** The application's rules about the key, which could make nothing of these values; "" where there are none. */
+  /** Description of the application rules that failed to merge these values; "" if the key has none. */
   readonly unfit: string;
   readonly run: Seat["run"];
   readonly nameOf: NameOf;
@@ -33,7 +33,7 @@ export function SettleForm({
   const [refused, setRefused] = useState<string | null>(null);
   const isTree = siblingsOf(state) === null;
   const hidden = (state.beside?.length ?? 0) - 1;
-  // A deletion among the writes has no value to show, so the two lists do not match one to one.
+  // A deletion has no value, so writes and values may not correspond one to one.
   const writers = state.beside?.length === values.length ? state.beside : null;
 
   async function choose(value: Json): Promise<void> {

@@ -4,24 +4,25 @@ import type { Cluster } from "@/lib/protocol/cluster";
 import { valuesIn } from "@/lib/protocol/siblings";
 import type { Seat } from "@/lib/session/view-model";
 
-/** The values that stand side by side at a key; null where it has one value, or a rule made one of them. */
+/** A key's sibling values; null if it has only one, or a rule has merged them. */
 export function siblingsOf({ value, beside }: KeyState): readonly Json[] | null {
   return beside === undefined ? null : valuesIn(value);
 }
 
-/** What a person may choose from to settle a key; null where there is nothing to settle. */
+/** The values to choose from when resolving a conflict manually; null if there is nothing to resolve. */
 export function choicesOf(state: KeyState, merge: Cluster["merge"]): readonly Json[] | null {
-  // A revision tree shows one leaf and keeps the others out of sight.
+  // A revision tree returns only the winning leaf as the value.
   if (merge === "revision-tree")
     return state.beside === undefined ? null : [state.value, ...(state.conflicts ?? [])];
   return siblingsOf(state);
 }
 
 /**
- * Settles a key. Where values stand side by side it is done as any client does: read, and write with that
- * read as the context. What the read shows must be what the person saw, or a value would go that nobody
- * had looked at. The leaves of a revision tree are settled by an edit upon all that is held here.
- * Returns null when it was done, else one sentence why not.
+ * Resolves a conflict to `value`. Returns null on success, otherwise a user-facing reason.
+ *
+ * Siblings are resolved as any client would: read, then write with the read's causal context. The read must match
+ * what the user saw, or an unseen sibling would be discarded. A revision tree is resolved by a write that supersedes
+ * every leaf at this site.
  */
 export async function settle(
   run: Seat["run"],

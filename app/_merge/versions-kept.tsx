@@ -3,7 +3,9 @@ import type { NameOf } from "../_site/names";
 
 type VersionsKeptProps = { readonly versions: KeptVersions | null; readonly nameOf: NameOf };
 
-/** What a city remembers for the functions that merge its keys, and which absent city holds that up. */
+/**
+ * Shows how many writes a site retains for custom merge functions, and which lagging sites stop it discarding them.
+ */
 export function VersionsKept({ versions, nameOf }: VersionsKeptProps) {
   if (versions === null) return null;
   const { count, lackedBy } = versions;
