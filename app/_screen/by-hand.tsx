@@ -40,6 +40,7 @@ const wording: Readonly<
   },
 };
 
+/** The two headline lines: who is being asked, and what they should do. */
 export function requestLines(
   { do: verb, sites: [only, ...others] }: HandStep,
   nameOf: NameOf,
@@ -48,7 +49,7 @@ export function requestLines(
   return [only === undefined || others.length > 0 ? who : `Are you ${nameOf(only)}?`, ask];
 }
 
-/** A step that waits for students: who should do what, how many have, and when the lab stops waiting. */
+/** Asks students to cause or repair a fault for real, such as by closing their tab. Shows progress and the timeout. */
 export function ByHand({
   lab,
   step,

@@ -7,7 +7,10 @@ import { ClockPicture } from "../_seat/lost/clock-picture";
 import type { NameOf } from "../_site/names";
 import { VersionVectors } from "./version-vectors";
 
-/** Why an act came out as it did, as one picture; null where its figures say it all. */
+/**
+ * Picks the diagram that explains an act's result: version vectors, clock skew, quorum overlap or majority. Null if
+ * none applies.
+ */
 export function explanationOf(
   { asks }: Pick<ActPicture, "asks">,
   result: ActResult,
@@ -24,7 +27,7 @@ export function explanationOf(
   return deciding && <MajorityPicture {...deciding} />;
 }
 
-/** Who decided and how the break had parted them; null where no majority decides, or all of it was together. */
+/** How the fault split the voters; null if writes need no quorum or the voters stayed together. */
 export function decidingOf(result: ActResult, pod: PodPicture | null): Deciding | null {
   const needed = pod && neededOf(pod);
   if (pod === null || needed === null) return null;
@@ -32,7 +35,7 @@ export function decidingOf(result: ActResult, pod: PodPicture | null): Deciding 
   return parts && { parts, needed };
 }
 
-/** The same line of time that the student sees whose write it was. */
+/** The same timeline that the affected student sees on their phone. */
 function clockOf({ fastClock }: ActResult, nameOf: NameOf): ReactNode {
   const told = fastClock && (beatenOn(fastClock, nameOf) ?? learnedOn(fastClock, nameOf));
   if (told == null) return null;
@@ -74,7 +77,7 @@ function learnedOn({ site, learned }: FastClock, nameOf: NameOf): Line | null {
   };
 }
 
-/** Who could still speak to whom, by those whose word counts; null where everybody could. */
+/** Voter counts by side of the partition, or by running and down; null if all voters stayed connected. */
 function partsOf(
   { sides = [], gone = [] }: ActResult,
   { view }: PodPicture,
@@ -89,7 +92,7 @@ function partsOf(
   return [living("Running", voters.length - away), { name: "Down", count: away, canDecide: false }];
 }
 
-/** How many must agree on a write; null where that is not what decides. */
+/** How many voters must accept a write; null unless writes need a fixed quorum of the whole cluster. */
 function neededOf({ view }: PodPicture): number | null {
   const { mode, quorum } = view.cluster;
   if (mode === "consensus") return Math.floor(votersOf(view).length / 2) + 1;
@@ -97,12 +100,11 @@ function neededOf({ view }: PodPicture): number | null {
   return isEverybody && quorum.w > 1 ? quorum.w : null;
 }
 
-/** More than these are no picture any more. */
 const drawnMost = 9;
 
 /**
- * Those that a new line was saved by, from one end of the row, and those that are asked for it, from the other: where
- * the two meet nobody is shown the past. With stand-ins they need not be the same cities at all.
+ * Shows the worst case: the write quorum from one end of the row and the read quorum from the other. If they overlap,
+ * reads see the latest acknowledged write. Sloppy quorums may be disjoint even when R + W > N.
  */
 function AskedPicture({
   n,
@@ -132,7 +134,7 @@ function AskedPicture({
           const [hasIt, isAsked] = [i < w, i >= all - r];
           return (
             <i
-              // biome-ignore lint/suspicious/noArrayIndexKey: cities that have no names here.
+              // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
               key={i}
               aria-hidden="true"
               className={cx(
@@ -149,7 +151,7 @@ function AskedPicture({
   );
 }
 
-/** A bracket over those that it speaks of, or under them. */
+/** A labelled bracket above or below a range of replicas. */
 function Span({
   words,
   from,
@@ -174,13 +176,13 @@ function Span({
   );
 }
 
-/** Those who decide, by the part in which the break had left them, and how many must agree. */
+/** The groups into which a fault split the voters, and the quorum size. */
 type Deciding = {
   readonly parts: readonly { readonly name: string; readonly count: number; readonly canDecide: boolean }[];
   readonly needed: number;
 };
 
-/** Only a part that is there, and large enough, can decide. */
+/** Shows which groups of voters still had a quorum. */
 function MajorityPicture({ parts, needed }: Deciding) {
   const all = parts.reduce((sum, { count }) => sum + count, 0);
   return (
@@ -195,7 +197,7 @@ function MajorityPicture({ parts, needed }: Deciding) {
             <span className="flex items-center gap-4">
               {Array.from({ length: count }, (_, i) => (
                 <i
-                  // biome-ignore lint/suspicious/noArrayIndexKey: cities that have no names here.
+                  // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
                   key={i}
                   aria-hidden="true"
                   className={cx(

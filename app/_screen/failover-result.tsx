@@ -14,7 +14,9 @@ import { foundLaterMs, unitOf, unitWithTraffic } from "./words";
 
 const most = 3;
 
-/** What a failure cost: two facts, where the seconds went, whose writes are gone, what the class expected. */
+/**
+ * An act's default result screen: the headline, a breakdown of the downtime, lost writes and the class's predictions.
+ */
 export function FailoverResult({
   lab,
   act,
@@ -26,7 +28,7 @@ export function FailoverResult({
 }) {
   if (act.result === null) return null;
   const own = classResultOf(act.result, act.does);
-  // How long customers looked for a new leader is the result of an act that is about them.
+  // Client rerouting time is shown only in acts that ask about it.
   const result = act.asks === "customersWaitMs" ? own : { ...own, customersWaitMs: null };
   const unit = unitOf(lab);
   const nameOf = namesOfClass(lab);
@@ -45,7 +47,7 @@ export function FailoverResult({
     <Wall isLong>
       <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-8 portrait:px-10">
         <ShrinkToFit className="flex flex-col justify-between gap-6">
-          {/* A sentence that needed a second line would push what the class expected off the wall. */}
+          {/* Each sentence must fit on one line, or the predictions would be pushed off the screen. */}
           <h1
             style={{ fontSize: fitted(headline, commonMistake(act) === null ? 9.25 : 8.5) }}
             className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
@@ -84,7 +86,7 @@ const tones = ["border-outage", "border-muted/75", "border-outline/70", "border-
 
 type Span = { readonly ms: number; readonly words: string };
 
-/** Where the seconds went. Without a failover they all went into waiting. */
+/** Splits the downtime into failover phases, or returns a single span if there was no failover. */
 function spansOf(result: ActResult, unit: string, nameOf: NameOf): readonly Span[] {
   const { downMs, phases } = result;
   if (downMs < 100) return [];
@@ -107,7 +109,7 @@ function spansOf(result: ActResult, unit: string, nameOf: NameOf): readonly Span
   ];
 }
 
-/** Each span is as long as it took; a short one keeps room for its words. */
+/** Each segment's width is proportional to its duration, but never narrower than its label. */
 function Seconds({ spans }: { readonly spans: readonly Span[] }) {
   if (spans.length === 0) return null;
   return (
@@ -128,7 +130,7 @@ function Seconds({ spans }: { readonly spans: readonly Span[] }) {
   );
 }
 
-/** Whose writes are gone, by city, and why. */
+/** Lost writes by city, under a heading that gives the cause. */
 function Lost({ nameOf, result }: { readonly nameOf: NameOf; readonly result: ActResult }) {
   const rest = result.lostBy.length - most;
   return (

@@ -2,10 +2,10 @@ import { createContext, useContext } from "react";
 import { spokenAddress } from "../_join/join-url";
 import { Address, QrCode } from "../_join/qr-code";
 
-/** Where phones find this server, and the code of the lab. */
+/** The origin at which phones reach this server, and the lab code. */
 export const Door = createContext({ origin: "", code: "" });
 
-/** The QR code, the code and the address. All is sized by the type around it: at 1 rem it fills a wall's height. */
+/** The QR code, lab code and address. Sized in em: at 1 rem it fills the projector's height. */
 export function HowToJoin({ className }: { readonly className: string }) {
   const { origin, code } = useContext(Door);
   return (
@@ -22,7 +22,7 @@ export function HowToJoin({ className }: { readonly className: string }) {
   );
 }
 
-/** How a latecomer comes in. */
+/** One-line joining instructions for latecomers. */
 export function JoinWith() {
   const { origin, code } = useContext(Door);
   return (

@@ -17,13 +17,13 @@ import { ActFoot, Headline, Wall } from "./wall";
 import { countWord, riftHeadline, unitWithTraffic, unreachableWords } from "./words";
 
 const room = { top: 5.6, right: 2.6, bottom: 3, left: 2.6 };
-/** So much is kept free of cities for the QR code, in heights of their names. */
+/** Left margin that makes space for the QR code, in label heights. */
 const besideJoining = 16;
 type LiveProps = { readonly lab: LabPicture; readonly pod: PodPicture };
 
 /**
- * The room as it is. While nothing is broken it says who leads; while the network is cut the world is torn, and each
- * part has a name, a count and its own leader. One component for both, so that the halves are seen to part and meet.
+ * The projector's live view of the cluster. The connected and partitioned states share one component, so that the map
+ * can animate between them.
  */
 export function LiveMap({ lab, pod }: LiveProps) {
   const { cities, links } = mapOf(lab.cities, pod);
@@ -54,7 +54,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
   );
 }
 
-/** Without a lesson no result follows that would tell of it; null where nothing is lost. */
+/** A running count of lost writes for labs without a lesson, which have no result screen. Otherwise null. */
 export function lostWords(
   { lesson }: LabPicture,
   { figures: { lostWrites }, sites }: PodPicture,
@@ -64,10 +64,11 @@ export function lostWords(
   return `${lostWrites === 1 ? "1 saved write is" : `${lostWrites} saved writes are`} gone${soFar}.`;
 }
 
+/** The headline while there is no partition or outage: the most notable fault, or else who accepts writes. */
 export function calmHeadline(pod: PodPicture, cities: LabPicture["cities"] = []): string {
   const leader = leaderOf(pod);
   const wrong = pod.faults.sites.find(({ condition }) => Math.abs(condition.skewMs) >= 1000);
-  // A clock that is wrong is all that is wrong then, and nothing else on the wall would tell of it.
+  // Clock skew comes first, because nothing else on the projector reveals it.
   if (wrong !== undefined) {
     const by = Math.round(wrong.condition.skewMs / 1000);
     return `${namesOf(pod)(wrong.site)}’s clock is ${Math.abs(by)} s ${by > 0 ? "fast" : "slow"}.`;
@@ -95,17 +96,17 @@ export function calmHeadline(pod: PodPicture, cities: LabPicture["cities"] = [])
   return hasCustomers ? `${countWord(writers.length)} cities take writes.` : "Every city takes writes.";
 }
 
-/** Where all write, a city that dies changes nothing else that the wall could tell of. */
+/** Without a single primary a crash causes no outage or failover, so the headline has to report it. */
 function goneWords([first, ...more]: readonly SitePicture[], writers: number): string {
   if (1 + more.length === writers) return "Every city is down.";
   const who = more.length === 0 ? `${first?.city} is` : `${countWord(1 + more.length)} cities are`;
   return `${who} down. The rest carry on.`;
 }
 
-/** A distance that a hand feels: it is what the act is about then. */
+/** A delay that students notice, and that therefore deserves the headline. */
 const feltMs = 200;
 
-/** How long every message between cities was made to take at least; 0 where none was. */
+/** The smallest injected delay among the site-to-site links that have a fault; 0 if there are none. */
 function apartOf({ faults, view }: PodPicture): number {
   const isCity = (node: string) => view.members.some((site) => site === node);
   const between = faults.links.filter(({ from, to }) => isCity(from) && isCity(to));
@@ -116,12 +117,11 @@ function hasSlowCopies({ view, faults }: PodPicture): boolean {
   return faults.sites.some(({ site, condition }) => site !== view.primary && condition.diskDelayMs >= feltMs);
 }
 
-/** True while the leader is well and only whoever watches it does not hear it. */
 function isUnheard({ view, faults }: PodPicture): boolean {
   return view.primary !== null && linkCondition(faults, view.primary, "coordinator").cut;
 }
 
-/** The city that leads alone; null where none does. */
+/** Null unless there is exactly one primary and it is reachable. */
 export function leaderOf(pod: PodPicture): string | null {
   const [leader, ...others] = leadersOf(pod);
   return others.length > 0
@@ -129,7 +129,7 @@ export function leaderOf(pod: PodPicture): string | null {
     : (pod.sites.find(({ id, isUnreachable }) => id === leader && !isUnreachable)?.city ?? null);
 }
 
-/** The number that stands for a side: those that decide, why it cannot write, or what it has saved. */
+/** The figure shown on a side: its voter count, the count that stops it writing, or its acknowledged writes. */
 export function sideFigure(
   side: SidePicture,
   unit: string,

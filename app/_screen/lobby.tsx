@@ -9,10 +9,10 @@ import { HowToJoin } from "./joining";
 import { Foot, Wall } from "./wall";
 
 const room = { top: 5.4, right: 3, bottom: 3, left: 3.2 };
-/** How long the newest name is large, ms: long enough for a student to find it. */
+/** Long enough for a student to find their city on the map. */
 const newsMs = 2600;
 
-/** How to join, and each phone lighting up a city. */
+/** Joining instructions beside a map on which each student's city lights up. */
 export function Lobby({ lab }: { readonly lab: LabPicture }) {
   const { cities } = mapOf(lab.cities, null);
   const news = useNewest(lab);
@@ -47,7 +47,7 @@ function headline(count: number): string {
   return count === 1 ? "1 city is here" : `${count} cities are here`;
 }
 
-/** The city that joined last, for as long as it is news. */
+/** The id of the last city to join, until its highlight expires. */
 function useNewest({ cities }: LabPicture): string | null {
   const present = cities.filter(({ isHere }) => isHere);
   const newest = present.reduce<(typeof present)[number] | null>(

@@ -14,7 +14,7 @@ type Merges = NonNullable<ActResult["merges"]>;
 const tones = ["bg-ice-cliff", "bg-sand-vote", "bg-heath-cliff"] as const;
 const toneOf = (i: number) => tones[i % tones.length] ?? tones[0];
 
-/** The same votes under three rules: what each kept, and whose are lost. */
+/** Compares how last-write-wins, a CRDT and siblings handle the votes cast during a partition. */
 export function MergeResult({ lab, act }: { readonly lab: LabPicture; readonly act: ActPicture }) {
   const merges = act.result?.merges;
   if (act.result === null || merges == null) return null;
@@ -22,7 +22,7 @@ export function MergeResult({ lab, act }: { readonly lab: LabPicture; readonly a
   const result = classResultOf(act.result, act.does);
   const rows = rowsOf(merges);
   const widest = Math.max(...rows.map((row) => row.cast));
-  // Where the act's own system lost nothing, last write wins is only what it is compared with.
+  // If the act's own system lost nothing, last-write-wins is only a hypothetical comparison.
   const isCompared = act.result.lostWrites === 0 && lww < cast;
   const kept = [
     <>
@@ -57,7 +57,7 @@ export function MergeResult({ lab, act }: { readonly lab: LabPicture; readonly a
               words={`${merges.siblings.length > maxRows ? `${merges.siblings.length} totals.` : `${merges.siblings.join(" or ")}?`} You must choose.`}
             >
               {merges.siblings.slice(0, maxRows).map((count, i) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: one branch a side, in their order.
+                // biome-ignore lint/suspicious/noArrayIndexKey: the order is fixed.
                 <div key={i} className="rounded-[0.8rem] border-4 border-text p-1.25">
                   <Votes cast={count} kept={count} widest={widest} tone={toneOf(i)} isLow />
                 </div>
@@ -128,7 +128,7 @@ function Rule({
   );
 }
 
-/** Votes as a row of little ballots; more than twenty are a bar, since nobody counts them. */
+/** One box per vote, or a proportional bar when a row has more than twenty. */
 function Votes({
   cast,
   kept,
@@ -162,19 +162,18 @@ function Votes({
       style={{ gridTemplateColumns: `repeat(${Math.max(14, most)}, minmax(0, 1fr))` }}
     >
       {Array.from({ length: cast }, (_, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: ballots have no names.
+        // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
         <i key={i} className={`${height} rounded-[0.44rem] ${i < kept ? tone : gone}`} />
       ))}
     </div>
   );
 }
 
-/** The width of that line, in heights of its letters. */
 const oneLine = 41.5;
 
 /**
- * Whose votes are lost, most first, as many as one line holds. `isMore`: others than those of the cut are among them,
- * since over real distances this rule loses votes also in a whole network.
+ * The cities that lost the most votes, as many as fit on one line. `isMore` means that some were lost outside the
+ * partition: given real latency, last-write-wins drops concurrent votes on a healthy network too.
  */
 function Losers({
   lab,
@@ -214,10 +213,9 @@ const rules = [
 ] as const;
 type RuleWords = (typeof rules)[number];
 
-/** More do not fit beneath each other. */
 const shownMost = 14;
 
-/** What the class's own function made of both halves, beside what two other rules make of the same writes. */
+/** Compares the class's merge function with last-write-wins and a CRDT on the same writes. */
 export function OwnMerge({
   lab,
   act,
@@ -259,22 +257,22 @@ export function OwnMerge({
   );
 }
 
-/** Who takes something out keeps less, and loses nothing: what counts is what nobody had taken out. */
+/** Reports items lost rather than items kept, because a deliberate removal is not a loss. */
 function ownMergeWords(merged: Merged, { of, name, keeps, loses }: RuleWords): string {
   const value = merged[of];
   if (typeof value === "number") return `${name} counts ${value}.`;
-  // A result of an earlier version does not say what was taken out.
+  // Results stored by older versions do not record removals.
   if (merged.takenOut === undefined) return `${name} ${keeps} ${thingsIn(value).length}.`;
   return `${name} ${loses} ${lostUnder(merged, of).length || "nothing"}.`;
 }
 
-/** What is there although one half had taken it out. */
+/** Lists items that survived the merge although one side removed them. */
 function backWords({ takenOut = [], ...merged }: Merged, of: RuleWords["of"]): string | null {
   const back = thingsIn(merged[of]).filter((thing) => takenOut.includes(thing));
   return back.length === 0 ? null : `Removed, but still there: ${listWords(back)}.`;
 }
 
-/** The same things in the same places under every rule, so that what one of them lacks is seen at once. */
+/** Items have the same position under every rule, so that missing ones stand out. */
 function Things({
   all,
   kept,

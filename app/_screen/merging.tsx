@@ -9,7 +9,10 @@ import { ActFoot, fitted, Wall } from "./wall";
 type Told = { readonly played: { readonly merges: readonly Merge[]; readonly wrong: string | null } };
 const stories = firstStories as unknown as Readonly<Record<string, Told>>;
 
-/** While a class writes its merge: the question as a picture, and how many have it, never who. Then what it takes. */
+/**
+ * The projector during a merge exercise: an example conflict and an anonymous count of students who have solved it.
+ * The explain step shows the underlying principle instead of the example.
+ */
 export function Merging({
   lab,
   act,
@@ -64,7 +67,7 @@ export function Merging({
             >
               {Array.from({ length: here }, (_, i) => (
                 <span
-                  // biome-ignore lint/suspicious/noArrayIndexKey: places in a row, of nobody in particular.
+                  // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
                   key={i}
                   className={`h-11 min-w-0 max-w-14 flex-1 rounded-xl border-4 ${i < solved ? "border-text bg-text" : "border-outline"}`}
                 />

@@ -11,7 +11,7 @@ import { noMajorityWords } from "../_site/majority";
 import { primaryTerm } from "../_site/names";
 import { ActFoot, Headline, Wall } from "./wall";
 
-/** Who takes over, where that is not decided by itself. */
+/** Status text for clusters without automatic failover. */
 const choosing: Partial<Readonly<Record<Cluster["failover"], string>>> = {
   manual: "Waiting for a manual failover.",
   none: "Failover is turned off.",
@@ -23,7 +23,7 @@ type OutageProps = {
   readonly outage: NonNullable<PodPicture["outage"]>;
 };
 
-/** Counts from the last write that was saved until the next one, and then stands still. */
+/** Formats the time since the last acknowledged write. Stops counting at the next one. */
 function useOutage({ pod, outage }: OutageProps): { readonly value: string; readonly unit: string } {
   const now = useTicking(pod.nowMs, outage.firstOkMs === null);
   const ms = Math.max(0, (outage.firstOkMs ?? now) - outage.lastOkMs);
@@ -32,7 +32,7 @@ function useOutage({ pod, outage }: OutageProps): { readonly value: string; read
   return { value: `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`, unit: "" };
 }
 
-/** After how long the lab called the leader dead; null where this page was not there to see it. */
+/** How long the failure took to detect; null unless this page saw the detection happen. */
 function useNoticed(isGone: boolean, { pod, outage }: OutageProps): number | null {
   const silent = useRef(false);
   const [noticedMs, setNoticedMs] = useState<number | null>(null);
@@ -43,12 +43,12 @@ function useNoticed(isGone: boolean, { pod, outage }: OutageProps): number | nul
   return noticedMs;
 }
 
-/** Nobody can write, and for how long. Readable from the corridor. */
+/** The "Nobody can write" screen: a large downtime counter above a map that follows the failover. */
 export function Outage(props: OutageProps) {
   const { lab, pod, outage } = props;
   const { value, unit } = useOutage(props);
   const { cities } = mapOf(lab.cities, pod);
-  // Who led when it began: before it ends another may.
+  // Captured on mount, because the primary may change before the outage ends.
   const [before] = useState(() => lastLeader(pod));
   const leader = cities.find(({ id }) => id === before);
   const isOver = outage.firstOkMs !== null;
@@ -63,7 +63,7 @@ export function Outage(props: OutageProps) {
   const noticed = noticedMs === null ? "" : `Detected after ${(noticedMs / 1000).toFixed(1)} s. `;
   const term = primaryTerm(pod);
   const noMajority = noMajorityWords(pod);
-  // In two halves nobody is silent: each hears its own.
+  // If a partition leaves no majority, the leader has not failed: its own side can still reach it.
   const isHalved = noMajority !== null && pod.sides.length > 0;
   const shown = cities.map(({ label: _, ...city }): MapCity => {
     if (city.id === next?.id) return { ...city, label: `${city.name} (${term})`, isNews: true };
@@ -123,8 +123,8 @@ export function Outage(props: OutageProps) {
 }
 
 /**
- * Who led last, where one city leads: until another does, the crown is still on its site. One whose disk is lost has
- * none any more, and is the one that is gone.
+ * The current or most recent primary. A crashed primary keeps its role until it is replaced, unless it lost its disk;
+ * then it is identified as the only dead site.
  */
 function lastLeader({ view, sites }: PodPicture): string | null {
   const crowned = sites.filter(({ role }) => role === "primary");
@@ -132,7 +132,7 @@ function lastLeader({ view, sites }: PodPicture): string | null {
   return view.primary ?? (others.length > 0 ? null : (one?.id ?? null));
 }
 
-/** Where one city held everything it is the hole in the middle, and every line ends there. */
+/** The outage screen for a single server: every client's link ends at a marker that counts the downtime. */
 export function Customers(props: OutageProps) {
   const { lab, pod } = props;
   const { value, unit } = useOutage(props);

@@ -11,10 +11,9 @@ import { isGathering } from "./scene";
 import { ActFoot, Wall } from "./wall";
 import { riftHeadline } from "./words";
 
-/** Around each of several maps. */
 const room = { top: 1.5, right: 1.5, bottom: 1.5, left: 1.5 };
 
-/** Several systems side by side, each with the one thing that is true of it. */
+/** Several pods side by side, each with its own headline and map. */
 export function Pods({ lab, pods }: { readonly lab: LabPicture; readonly pods: readonly PodPicture[] }) {
   const isOpen = useLandscape() && isGathering(lab);
   return (

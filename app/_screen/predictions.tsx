@@ -8,7 +8,7 @@ type Props = { readonly act: ActPicture; readonly answers: readonly string[] };
 
 export const answerLetters = "ABCD";
 
-/** Answers wider than this, in em, take the room of the bars and are referred to by letter. */
+/** If an answer is wider than this, in em, a lettered list replaces the bar chart. */
 const maxShortWidth = 28;
 const areLong = (answers: readonly string[]) => answers.some((answer) => textWidth(answer) > maxShortWidth);
 
@@ -19,6 +19,7 @@ export function commonMistake({ expected, whyNot = [] }: ActPicture): number | n
   return most === 0 ? null : counts.indexOf(most);
 }
 
+/** Explains the class's most common wrong prediction. */
 export function Mistake({ act, answers }: Props) {
   const own = useOwnWords();
   const index = commonMistake(act) ?? -1;

@@ -8,7 +8,7 @@ import { answerLetters } from "./predictions";
 import { ShrinkToFit } from "./shrink-to-fit";
 import { ActFoot, Wall } from "./wall";
 
-/** One question before the break: how many have answered it, never what. */
+/** The prediction question. Shows how many students have answered, but not what they chose. */
 export function Question({
   lab,
   act,
@@ -20,9 +20,9 @@ export function Question({
 }) {
   const { question, answered } = act;
   const own = useOwnWords();
-  // Whoever has answered and is loading the page anew still counts.
+  // A student who answered and is reloading the page still counts.
   const here = Math.max(answered, lab.cities.filter(({ isHere, isBot }) => isHere && !isBot).length);
-  // Four answers below a long question need all the room there is.
+  // Four answers need a compact layout.
   const isFull = (question?.answers.length ?? 0) > 3;
   const leaders = pod === null ? [] : leadersOf(pod);
   const leader = leaders.length === 1 ? pod?.sites.find(({ id }) => id === leaders[0]) : undefined;
@@ -57,7 +57,7 @@ export function Question({
                 </li>
               ))}
             </ol>
-            {/* A teacher who rehearses with bots alone waits for nobody. */}
+            {/* Hidden in a rehearsal with only bots. */}
             {here > 0 && (
               <p className="w-130 shrink-0 text-right text-wall-says">
                 <strong className="block text-[17.5rem] leading-[0.86] font-strong tracking-[-0.06em]">
@@ -75,7 +75,7 @@ export function Question({
   );
 }
 
-/** A long question is written smaller, to leave room for the answers. */
+/** Longer questions get a smaller font, to leave space for the answers. */
 function sizeOf(ask: string): string {
   if (ask.length <= 42 && !isTall(ask)) return "text-wall-question";
   if (ask.length <= 75) return "text-wall-headline";
@@ -88,7 +88,7 @@ function Seats({ here, answered }: { readonly here: number; readonly answered: n
     <span aria-hidden="true" className="mt-6.5 flex gap-[max(0.1rem,min(0.5rem,20%))]">
       {Array.from({ length: here }, (_, i) => (
         <span
-          // biome-ignore lint/suspicious/noArrayIndexKey: places in a row, of nobody in particular.
+          // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
           key={i}
           className={`h-7.5 min-w-0 flex-1 rounded-lg border-4 ${i < answered ? "border-text bg-text" : "border-outline"}`}
         />

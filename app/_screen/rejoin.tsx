@@ -6,7 +6,7 @@ import { cx } from "../_kit/cx";
 import { Door, JoinWith } from "./joining";
 import { unreachableWords } from "./words";
 
-/** The way back for a student whose tab is closed. */
+/** QR code and address for students who have closed their tab. */
 export function RejoinCode({ className }: { readonly className: string }) {
   const { origin, code } = useContext(Door);
   return (
@@ -22,10 +22,10 @@ export function RejoinCode({ className }: { readonly className: string }) {
   );
 }
 
-/** One line in the top margin of a live view, for as long as a student has to come back. */
+/** A one-line banner that names unreachable cities and says how to rejoin. */
 export function RejoinBar({ lab }: { readonly lab: LabPicture }) {
   const sites = lab.pods.flatMap((pod) => pod.sites).filter(({ isUnreachable }) => isUnreachable);
-  // An open lab shows its code at the foot, which is enough for a student without a site.
+  // An unlocked lab shows its code in the footer, which is enough for a student without a site.
   const others = lab.locked ? lab.cities.filter(({ isHere, isBot }) => !isHere && !isBot) : [];
   const names = [...new Set([...sites, ...others].map(({ city }) => city))];
   if (names.length === 0) return null;
@@ -40,7 +40,7 @@ export function RejoinBar({ lab }: { readonly lab: LabPicture }) {
   );
 }
 
-/** While a result lacks the record of some sites, it makes room for a panel that says so and calls them back. */
+/** While some sites' traces are missing, shrinks the result and adds a panel that asks those students to reconnect. */
 export function Provisional({
   missing,
   children,

@@ -7,16 +7,16 @@ import { failoverHeadline, secondsWords } from "./words";
 
 type Told = {
   readonly unit: string;
-  /** For figures that include the background traffic. */
+  /** The unit for counts that include background traffic. */
   readonly unitOfAll?: string;
   readonly nameOf: NameOf;
-  /** Where every city asks a few others, an act is about what these answer. */
+  /** The cluster uses leaderless quorum replication. */
   readonly isQuorum: boolean;
 };
 
 type Sentences = readonly [string, string];
 
-/** What an act came to, in two sentences: they answer what its class was asked. */
+/** An act's result in two sentences, chosen to answer its prediction question. */
 export function resultHeadline(
   { id, asks }: Pick<ActPicture, "id" | "asks">,
   result: ActResult,
@@ -63,7 +63,7 @@ export function resultHeadline(
   }
 }
 
-/** True where nobody was away, and all that an act shows is how long it takes to save something. */
+/** Whether the act measures write latency rather than a failover. */
 export function isAboutSaving(asks: ActPicture["asks"], result: ActResult, isQuorum: boolean): boolean {
   return asks === "answeredWithin1sShare" && (isQuorum || result.leaderChanges === 0);
 }
@@ -92,7 +92,7 @@ function saveWords({ writeP50Ms }: ActResult): string {
   return `A write took ${ms < 950 ? `${ms} ms` : secondsWords(ms)}.`;
 }
 
-/** How many were saved at once; where nobody counted, how long it took. */
+/** How many writes were acknowledged within a second. Falls back to the median latency if none were counted. */
 function atOnceWords(result: ActResult, unit: string): string {
   const { asked = 0, saved = 0 } = result.atOnce ?? {};
   if (asked === 0) return saveWords(result);
@@ -106,12 +106,12 @@ function refusedWords({ refused = 0, saved }: ActResult, unit: string): string {
     : `${refused} of ${refused + saved} ${unit}s ${refused === 1 ? "was" : "were"} rejected.`;
 }
 
-/** When somebody led again, where one city does. */
+/** Time until a new primary was promoted; null without a failover. */
 function ledWords({ phases }: ActResult): string | null {
   return phases === null ? null : `Failover took ${(ledAfterMs(phases) / 1000).toFixed(1)} s.`;
 }
 
-/** Whose writes a fast clock cost: nobody's own, or hardly any. */
+/** Contrasts the total loss with that of the city with the fast clock, which loses few writes or none. */
 function othersWords({ fastClock, lostWrites, lostBy }: ActResult, unit: string): string | null {
   const own = lostBy.find(({ site }) => site === fastClock?.site)?.count ?? 0;
   if (lostWrites < 2) return null;

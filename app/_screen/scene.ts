@@ -3,37 +3,37 @@ import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
 
 type ActNow = NonNullable<LessonPicture["act"]>;
 
-/** What the projector shows now: one thing at a time, each with all that it needs. */
+/** The screen that the projector shows, with the data that it needs. */
 export type Scene =
   | { readonly show: "lobby" }
-  /** Everybody writes a function. */
+  /** Students are writing merge functions. */
   | { readonly show: "merging"; readonly act: ActNow }
-  /** What the class's own function has made of both halves. */
+  /** The result of running the class's merge function. */
   | { readonly show: "own-merge"; readonly act: ActPicture; readonly merged: Merged }
   | { readonly show: "question"; readonly act: ActNow; readonly pod: PodPicture | null }
-  /** A step waits for students. */
+  /** Waiting for students to cause or repair a fault. */
   | { readonly show: "by-hand"; readonly step: HandStep; readonly pod: PodPicture }
   /** No write succeeds anywhere. */
   | { readonly show: "outage"; readonly pod: PodPicture; readonly outage: Outage }
-  /** The same, where one city held everything. */
+  /** An outage of a single server that has clients. */
   | { readonly show: "customers"; readonly pod: PodPicture; readonly outage: Outage }
   | { readonly show: "rift"; readonly pod: PodPicture }
   | { readonly show: "calm"; readonly pod: PodPicture }
   | { readonly show: "failover" | "merge"; readonly act: ActPicture; readonly pod: PodPicture | null }
   | { readonly show: "takeaway"; readonly act: ActPicture; readonly takeaway: Takeaway }
   | { readonly show: "systems"; readonly acts: readonly ActPicture[] }
-  /** Several systems side by side. */
+  /** Several pods side by side. */
   | { readonly show: "pods"; readonly pods: readonly PodPicture[] };
 
 type Merged = NonNullable<ActResult["merged"]>;
 type Outage = NonNullable<PodPicture["outage"]>;
 
-/** An outage that has ended stands still on the wall for so long, ms: the number is to be read. */
+/** How long a finished outage stays on screen, so that the class can read its duration. */
 const lingerMs = 1500;
-/** Between two writes there is a pause: a band that begins below this only flickers. */
+/** Shorter gaps between writes are normal, and showing them as outages would flicker. */
 const noticeableMs = 500;
 
-/** Chooses by what is true now. Pure. */
+/** Chooses the projector's screen. A pure function of the lab snapshot. */
 export function sceneOf(lab: LabPicture): Scene {
   const { lesson, pods } = lab;
   const working = pods.filter(({ sites }) => sites.some(({ status }) => status !== "empty"));
@@ -60,8 +60,8 @@ export function sceneOf(lab: LabPicture): Scene {
 }
 
 /**
- * A lab without a lesson has no Next that would end its lobby. People still come in until the teacher closes it or
- * something has been broken, and so long the wall shows them how.
+ * Whether to keep showing joining instructions in a lab without a lesson, which has no Next to end its lobby. True
+ * until the lab is locked or something breaks.
  */
 export function isGathering({ lesson, locked, pods }: LabPicture): boolean {
   return lesson === null && !locked && pods.every(isUntouched);
@@ -89,7 +89,7 @@ function liveScene(pod: PodPicture, { cities }: LabPicture): Scene {
 function resultScene(act: ActPicture, lesson: LessonPicture, pod: PodPicture | null): Scene {
   if (act.result?.merged !== undefined) return { show: "own-merge", act, merged: act.result.merged };
   if (act.shows === "systems") return { show: "systems", acts: playedOf(lesson) };
-  // Votes are compared where several sides counted some; else the act comes down to time and loss.
+  // The merge comparison needs votes from several sides. Otherwise show downtime and loss.
   return { show: act.shows === "merge" && act.result?.merges != null ? "merge" : "failover", act, pod };
 }
 

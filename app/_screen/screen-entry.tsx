@@ -38,7 +38,7 @@ export function ScreenEntry({ code }: { readonly code: string }) {
   );
 }
 
-/** White for lit rooms, dark for dark ones; the key T changes it. There is no button on the screen. */
+/** The T key toggles between the light and dark themes, because the projector has no buttons. */
 function useThemeKey(): void {
   useEffect(() => {
     function onKey(event: KeyboardEvent): void {

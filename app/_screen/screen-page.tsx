@@ -9,7 +9,7 @@ import { LabEnded } from "../_lab/lab-ended";
 import { RefusedPage } from "../_lab/refused-page";
 import { ScreenView } from "./screen-view";
 
-/** Draws the screen in whichever phase its lab is, and keeps the projector awake where the browser can. */
+/** Renders the projector, or a status page while it is connecting, refused or over. Keeps the display awake. */
 export function ScreenPage({
   client,
   code,
@@ -44,8 +44,8 @@ export function ScreenPage({
 }
 
 /**
- * Asks the browser not to let the display sleep, as long as the page is visible. On plain http there
- * is no wake lock; then nothing happens. Returns how to stop.
+ * Holds a screen wake lock while the page is visible. Does nothing over plain HTTP, where the API is unavailable.
+ * Returns a clean-up function.
  */
 function keepAwake(): () => void {
   if (!("wakeLock" in navigator)) return () => undefined;
@@ -58,7 +58,7 @@ function keepAwake(): () => void {
       release = () => void lock.release();
       if (stopped) release();
     } catch {
-      // Refused, for instance on low battery: the page works without.
+      // Denied, for example on low battery. The page works without it.
     }
   }
   const again = () => void acquire();

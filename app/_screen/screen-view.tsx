@@ -19,17 +19,17 @@ import { Systems } from "./systems";
 import { TakeawayScreen } from "./takeaway";
 import { riftHeadline, systemsHeadline } from "./words";
 
-/** Only a class that writes a merge needs its exercises. */
+/** Loaded lazily, because only merge lessons need the exercises. */
 const Merging = later(async () => (await import("./merging")).Merging);
 
 type ScreenProps = {
   readonly lab: LabPicture;
   readonly server: "connected" | "away";
-  /** Where phones find this server. */
+  /** The origin at which phones reach this server. */
   readonly origin: string;
 };
 
-/** The projector: one headline at a time, true at that moment, and nothing to operate. */
+/** The read-only projector view: the current scene, connection notices and screen-reader announcements. */
 export function ScreenView({ lab, server, origin }: ScreenProps) {
   const scene = sceneOf(lab);
   const missing = missingFrom(scene).map(namesOfClass(lab));
@@ -54,7 +54,7 @@ export function ScreenView({ lab, server, origin }: ScreenProps) {
   );
 }
 
-/** The sites whose record the results on show still lack. */
+/** Sites whose traces are still missing from the displayed results. */
 function missingFrom(scene: Scene): readonly string[] {
   if (scene.show === "systems")
     return [...new Set(scene.acts.flatMap(({ result }) => result?.missing ?? []))];
@@ -95,7 +95,7 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
   }
 }
 
-/** What somebody hears who does not see the wall; results are read as they stand there. */
+/** The screen-reader announcement for a scene. Act results have none, because they are ordinary text on the page. */
 function told(scene: Scene, lab: LabPicture): string {
   switch (scene.show) {
     case "by-hand":
@@ -112,7 +112,7 @@ function told(scene: Scene, lab: LabPicture): string {
     case "takeaway":
       return `${scene.takeaway.term}: ${scene.takeaway.text}`;
     default:
-      // What was said last would stay on the page, and no longer be true.
+      // Clears the previous announcement, which is out of date.
       return "";
   }
 }

@@ -6,7 +6,7 @@ import { ShrinkToFit } from "./shrink-to-fit";
 import { ActFoot, Headline, Wall } from "./wall";
 import { isSlow, rowNameOf, systemsHeadline, waitedMs, waitName } from "./words";
 
-/** Where acts differ in what a save takes, and none has votes to compare, that is their price. */
+/** Write latency replaces the conflicts column if some act had slow writes and none merged votes. */
 function isAboutSpeed(acts: readonly ActPicture[]): boolean {
   const results = acts.flatMap(({ result }) => result ?? []);
   return results.some(isSlow) && results.every(({ merges }) => merges === null);
@@ -15,7 +15,7 @@ function isAboutSpeed(acts: readonly ActPicture[]): boolean {
 /** More rows would be too small to read from the back of the room. */
 const maxRows = 8;
 
-/** What each system cost: one row more after every act, the newest framed. */
+/** Comparison table with one row per finished act. The latest is highlighted. */
 export function Systems({
   lab,
   acts,
@@ -23,7 +23,7 @@ export function Systems({
 }: {
   readonly lab: LabPicture;
   readonly acts: readonly ActPicture[];
-  /** Where students reach the lab. */
+  /** The origin at which phones reach this server. */
   readonly origin: string;
 }) {
   const played = lab.lesson?.acts ?? [];
@@ -34,7 +34,7 @@ export function Systems({
   const newest = lab.lesson?.act == null ? acts.at(-1) : played[lab.lesson.act.index];
   const first = Math.max(0, acts.findIndex(({ id }) => id === newest?.id) + 1 - maxRows);
   const shown = acts.slice(first, first + maxRows);
-  // More than six rows share the height that six have.
+  // Rows shrink to fit a fixed total height.
   const row = { height: `${Math.min(7, (token === undefined ? 42 : 36) / Math.max(1, shown.length))}rem` };
   return (
     <Wall isLong>
@@ -87,7 +87,7 @@ export function Systems({
   );
 }
 
-/** After the last act everybody can take it home. */
+/** QR code for the class report, shown after the last act. */
 function Report({ url }: { readonly url: string }) {
   return (
     <p className="flex shrink-0 items-center gap-6 pt-12 pr-24 text-right text-wall-foot portrait:hidden">
@@ -121,7 +121,7 @@ function Row({
       ? "border-t-3 border-line"
       : `border-y-7 border-text ${place === "first" ? "rounded-l-3xl border-l-7 pl-[1.0625rem]" : place === "last" ? "rounded-r-3xl border-r-7 pr-[1.0625rem]" : ""}`;
   const down = result.downMs < 100 ? 0 : waitedMs(result) / 1000;
-  // More may be lost than anybody can tell.
+  // "?" marks a lower bound: some writes are unaccounted for.
   const lost = `${result.lostWrites}${result.unknownWrites === undefined ? "" : "?"}`;
   const saveMs = result.writeP50Ms ?? 0;
   const cells = [
@@ -149,7 +149,7 @@ function Row({
       </th>
       {cells.map(({ value, text, isLoss }, i) => (
         <td
-          // biome-ignore lint/suspicious/noArrayIndexKey: one cell a column, in their order.
+          // biome-ignore lint/suspicious/noArrayIndexKey: the order is fixed.
           key={i}
           className={`px-6 text-right text-[4.75rem] leading-none tracking-[-0.035em] whitespace-nowrap portrait:px-2 ${value === 0 ? "font-normal" : "font-strong"} ${frame(i === cells.length - 1 ? "last" : "middle")}`}
         >

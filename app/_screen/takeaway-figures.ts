@@ -106,7 +106,9 @@ function objectivesSentence(result: ActResult, downMs: number): string {
   return `RPO and RTO are targets. This run ${verdicts.filter(Boolean).join(" and ")}.`;
 }
 
-/** A side without acknowledged writes may simply have been idle, so this also requires a client that tried in vain. */
+/**
+ * A side without acknowledged writes may simply have been idle, so this also requires failed writes and a long wait.
+ */
 export function wasUnavailable(result: ActResult): boolean {
   const { refused = 0, worstMs = result.downMs } = result;
   return writingSides(result).length < 2 && refused > 0 && worstMs >= deniedMs;

@@ -7,8 +7,8 @@ import { JoinWith } from "./joining";
 import { ShrinkToFit } from "./shrink-to-fit";
 
 /**
- * The page of a projector: everything on it is sized by its width, and nothing on it can be operated. On a phone
- * held upright words may be longer than the window (`isLong`); a map never is.
+ * Full-screen frame for a projector scene; everything in it scales with the viewport's width. `isLong` lets a text
+ * scene scroll in portrait. Maps always fit the viewport.
  */
 export function Wall({
   children,
@@ -27,7 +27,7 @@ export function Wall({
   );
 }
 
-/** The one thing that is to be read now, on one line as large as it fits. */
+/** A one-line headline in the largest size that fits. */
 export function Headline({ children }: { readonly children: string }) {
   return (
     <h1
@@ -39,7 +39,7 @@ export function Headline({ children }: { readonly children: string }) {
   );
 }
 
-/** One quiet line at the foot: which act this is, and at its right how to join, or what goes on. */
+/** Footer with the lab or act on the left, and a status or joining hint on the right. */
 export function Foot({ left, right }: { readonly left: ReactNode; readonly right?: ReactNode }) {
   return (
     // Tall enough for two lines. The negative margin keeps a single line from taking more room than it needs.
@@ -55,27 +55,27 @@ export function Foot({ left, right }: { readonly left: ReactNode; readonly right
   );
 }
 
-/** The n-th sentence of a result waits for those before it to be read. */
+/** Staggers the nth element's entrance, so that the class can read a result in order. */
 export const inTurn = (n: number) => ({ animationDelay: `${n * 600}ms` });
 
-/** The lines of a result, one after the other. A line whose figure changes stays where it is, and does not come anew. */
+/** Reveals lines one by one. They are keyed by position, so a changed figure does not restart the animation. */
 export function InTurn({ lines }: { readonly lines: readonly ReactNode[] }) {
   return lines.map((line, i) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: a line is its place, whatever it says.
+    // biome-ignore lint/suspicious/noArrayIndexKey: lines are identified by position.
     <span key={i} className="in-turn block" style={inTurn(i)}>
       {line}
     </span>
   ));
 }
 
-/** The foot of an act: its number and name. Unless something is happening, at its right stands how to join. */
+/** Footer with the act's number and title. `right` defaults to the joining hint unless the lab is locked. */
 export function ActFoot({
   lab,
   more,
   right,
 }: {
   readonly lab: LabPicture;
-  /** What follows the act's name: ", partitioned for 0:38". */
+  /** Suffix for the title, such as ", partitioned for 0:38". */
   readonly more?: string;
   readonly right?: ReactNode;
 }) {
@@ -107,12 +107,12 @@ export function ActFoot({
   );
 }
 
-/** The width of a wall between its margins, in rem. */
+/** The projector's width without its margins. */
 const free = 108;
-/** How much of its measured width a headline takes at most: it is set tighter than a city's name. */
+/** Upper estimate of a headline's width in em. Headlines have tighter letter spacing than map labels. */
 const taken = (line: string) => (textWidth(line) - 0.045 * line.length) * 0.97;
 
-/** The size of type, in rem, in which the longest of these lines just fits the wall, and never above `largest`. */
+/** The font size at which the longest line fits the projector, between 5 rem and `largest` rem. */
 export function fitted(lines: readonly string[], largest: number): string {
   const size = Math.min(largest, free / Math.max(...lines.map(taken)));
   return `${Math.max(5, Math.floor(size * 20) / 20)}rem`;

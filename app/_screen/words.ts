@@ -5,15 +5,15 @@ import type { SeatSide } from "@/lib/protocol/lab/seat-picture";
 import { listWords } from "../_site/names";
 
 const small = ["No", "One", "Two", "Three", "Four", "Five"] as const;
-/** "Two leaders", "1 leader": few are a word, many a number. */
+/** Spells out counts up to five, capitalised to start a sentence. */
 export const countWord = (count: number) => small[count] ?? String(count);
 
-/** A number with its thing: "1 vote", "3 votes". */
+/** "1 vote", "3 votes". */
 export function counted(count: number, one: string, many = `${one}s`): string {
   return `${count} ${count === 1 ? one : many}`;
 }
 
-/** What a class saves in an act, as its wall counts it. */
+/** The noun for a student's write in the current act. */
 export function unitOf({ lesson }: Pick<LabPicture, "lesson">): ReturnType<typeof unitOfTask> {
   return unitOfTask(lesson?.act?.task.do);
 }
@@ -22,7 +22,7 @@ export function unitOfTask(does: ActTask["do"] | undefined): "vote" | "booking" 
   return does === "vote" ? "vote" : does === "book" ? "booking" : "write";
 }
 
-/** The unit of figures that include the background traffic: those writes are no votes. */
+/** The noun for counts that include background traffic, whose writes are not votes. */
 export function unitWithTraffic(lab: LabPicture): string {
   return lab.pods.some(({ trafficPerSec }) => trafficPerSec > 0) ? "write" : unitOf(lab);
 }
@@ -32,7 +32,7 @@ export function unreachableWords(names: readonly string[]): string {
   return `${names.length > 2 ? `${names.length} cities` : listWords(names)} ${names.length === 1 ? "is" : "are"} unreachable`;
 }
 
-/** Seconds as people read them from the last row: "4.2 seconds", and minutes above one. */
+/** "4.2 seconds", or "1:05 minutes" from one minute up. */
 export function secondsWords(ms: number): string {
   const tenths = Math.round(ms / 100);
   if (tenths >= 600)
@@ -46,7 +46,7 @@ export function riftHeadline(sides: readonly SeatSide[]): string {
   const silent = sides.filter(({ canWrite }) => !canWrite);
   const served = writing.filter(isServedAcross);
   const all = sides.length === 2 ? "Both" : "All";
-  // The words of the outage that takes the wall a moment later.
+  // Matches the outage screen, which is about to appear.
   if (writing.length === 0) return "Nobody can write.";
   if (served.length > 0) {
     const leading = writing.filter((side) => !isServedAcross(side));
@@ -65,7 +65,7 @@ export function riftHeadline(sides: readonly SeatSide[]): string {
   return `${countWord(sides.length)} sides. ${all} accept writes.`;
 }
 
-/** What an act came to, in two sentences. */
+/** An act's default headline: one sentence on downtime and one on data loss. */
 export function failoverHeadline(result: ActResult, unit: string): readonly [string, string] {
   const { lostWrites, unknownWrites = 0 } = result;
   const down = downWords(result);
@@ -79,10 +79,10 @@ export function failoverHeadline(result: ActResult, unit: string): readonly [str
   return [down, `${counted(lostWrites, `saved ${unit}`)} ${lostWrites === 1 ? "is" : "are"} gone${more}.`];
 }
 
-/** Somebody may lead again long before customers find the way there. */
+/** Clients may find a new primary long after its promotion. Shorter delays than this are not reported. */
 const muchLaterMs = 3000;
 
-/** How much longer than the outage customers waited, where that is what the wall tells of; else null. */
+/** How long clients went on waiting after the outage ended; null if that is not worth reporting. */
 export function foundLaterMs({
   downMs,
   leaderChanges = 0,
@@ -92,15 +92,16 @@ export function foundLaterMs({
   return leaderChanges <= 1 && downMs >= 100 && laterMs > muchLaterMs ? laterMs : null;
 }
 
-/** How long an act's class had to wait, as the tables of systems have it, and what their column is called. */
+/** Downtime plus client rerouting, as shown in the comparison tables. */
 export const waitedMs = (result: ActResult): number => result.downMs + (foundLaterMs(result) ?? 0);
 
+/** The heading of the column that shows `totalWaitMs`. */
 export function waitName(acts: readonly Pick<ActPicture, "result">[]): string {
   const isLonger = acts.some(({ result }) => result !== null && foundLaterMs(result) !== null);
   return isLonger ? "seconds waited" : "seconds down";
 }
 
-/** What an act's row is called. What two rows have in common would tell nobody which is which. */
+/** Labels table rows by system, or by act title if two acts ran the same system. */
 export function rowNameOf(
   acts: readonly Pick<ActPicture, "system">[],
 ): (act: Pick<ActPicture, "system" | "title">) => string {
@@ -108,14 +109,13 @@ export function rowNameOf(
   return ({ system, title }) => (isOneSystem ? title : system);
 }
 
-/** A wait that people speak of. */
 const noticedMs = 1000;
 
 function downWords(result: ActResult): string {
   const { downMs, worstMs = downMs, leaderChanges = 0 } = result;
   if (result.isStillDown && result.missing !== undefined) return `Still down after ${secondsWords(downMs)}.`;
   if (leaderChanges > 1) return `${countWord(leaderChanges)} failovers.`;
-  // Some cities were served all the time, and the people of another one were not.
+  // There was no cluster-wide outage, but one city's clients may still have waited.
   if (downMs < 100)
     return worstMs < noticedMs ? "Nobody had to wait." : `One city waited ${secondsWords(worstMs)}.`;
   const laterMs = foundLaterMs(result);
@@ -124,7 +124,7 @@ function downWords(result: ActResult): string {
     : `Clients waited ${secondsWords(downMs + laterMs).replace("seconds", "s")}.`;
 }
 
-/** A save that a hand notices. */
+/** A write latency that students notice. */
 const slowMs = 500;
 export const isSlow = ({ writeP50Ms }: ActResult) => (writeP50Ms ?? 0) >= slowMs;
 
@@ -143,7 +143,7 @@ const isFree = (result: ActResult) => {
   return isServed && wrong === 0 && !isSlow(result);
 };
 
-/** A headline over the table of systems that is true of every row of it. */
+/** A headline for the comparison table that holds for all its rows. */
 export function systemsHeadline(acts: readonly ActPicture[]): string {
   const results = acts.flatMap(({ result }) => result ?? []);
   const free = results.filter(isFree).length;
