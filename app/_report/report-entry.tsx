@@ -13,7 +13,7 @@ import { RefusedPage } from "../_lab/refused-page";
 import { ReportSheet } from "./report-sheet";
 import { csvOf } from "./words";
 
-/** Fetches the report that the address opens: its token, and the reader's own city, stand in the fragment. */
+/** Loads and shows the class report. The URL fragment holds the access token and, optionally, the reader's city. */
 export function ReportEntry({ code }: { readonly code: string }) {
   const [report, setReport] = useState<ClassReport | ApiError | null>(null);
   const [mine, setMine] = useState<SiteId | null>(null);
@@ -77,7 +77,7 @@ export function ReportEntry({ code }: { readonly code: string }) {
   );
 }
 
-/** A link without its token cannot be told from a wrong one, and the way out is the same. */
+/** A missing token and a wrong one get the same message, because the remedy is the same. */
 function NoReport({ error, code }: { readonly error: ApiError; readonly code: string }) {
   if (error.code === "LAB_NOT_FOUND") return <RefusedPage error={error} code={code} page="lab" />;
   const isLink = ["UNAUTHORIZED", "FORBIDDEN", "NOT_FOUND"].includes(error.code);
@@ -104,7 +104,7 @@ function NoReport({ error, code }: { readonly error: ApiError; readonly code: st
   );
 }
 
-/** The page as it stands, as one HTML file that needs no server: its styles inside, nothing that runs. */
+/** Serialises the report as a standalone HTML file with inline styles and no scripts. */
 function pageAsFile(sheet: HTMLElement, title: string): string {
   const copy = sheet.cloneNode(true) as HTMLElement;
   for (const gone of copy.querySelectorAll("[data-live]")) gone.remove();
@@ -127,28 +127,28 @@ function pageAsFile(sheet: HTMLElement, title: string): string {
   return `<!doctype html>\n${page.documentElement.outerHTML}`;
 }
 
-/** Fonts stay behind: without them the file is small, and every system has one that will do. */
+/** Omits web fonts to keep the file small; system fonts will do. */
 function rulesOf(sheet: CSSStyleSheet): readonly string[] {
   try {
     return [...sheet.cssRules]
       .filter((rule) => !(rule instanceof CSSFontFaceRule))
       .map(({ cssText }) => cssText);
   } catch {
-    // A browser extension's own sheet may not be read.
+    // Style sheets injected by browser extensions cannot be read.
     return [];
   }
 }
 
-/** What a sheet of A4 is high, in px, less what a printer may round away. */
+/** Height of an A4 page in px, less an allowance for printer rounding. */
 const paperHeight = 1115;
-/** With this size of a rem what fills a wide window fills the width of the paper. */
+/** The rem size at which the desktop layout fills the page's width. */
 const widest = 9.2;
 /** A report that would need a smaller rem than this is printed on several pages instead. */
 const smallest = 7.5;
 
 /**
- * Makes everything on the sheet as small as it must be to stay on one page: a lesson of six acts has more to tell than
- * one of two. It is measured as a wide window shows it; on a phone, which has another order, nothing changes.
+ * Scales the printed report to fit on one page if it can. The measurement needs the desktop layout, so this does
+ * nothing in a narrow window.
  */
 function fitOnPaper(sheet: HTMLElement): void {
   const root = document.documentElement;

@@ -13,7 +13,9 @@ import { ActsTable, Deaths, SystemsTable, Written } from "./tables";
 import { hasTakeaway, Takeaways } from "./takeaways";
 import { closing, isPlayed, ownDeeds, unitOf } from "./words";
 
-/** One sheet, on a screen and on paper: what died, your own city, act by act, the price of each system. */
+/**
+ * The class report, for screen and print: losses, the reader's own city, each act's result and a system comparison.
+ */
 export function ReportSheet({
   report,
   mine,
@@ -21,10 +23,10 @@ export function ReportSheet({
   actions,
 }: {
   readonly report: ClassReport;
-  /** The reader's own city; null while nobody has said. */
+  /** The reader's own city; null until chosen. */
   readonly mine: SiteId | null;
   readonly onMine: (site: SiteId) => void;
-  /** What can be done with the sheet; it does not go to paper. */
+  /** Toolbar, hidden in print. */
   readonly actions: ReactNode;
 }) {
   const acts = report.acts.filter(isPlayed);
@@ -34,7 +36,7 @@ export function ReportSheet({
   return (
     <main className="paper mx-auto max-w-[85.4rem] overflow-hidden bg-surface box-decoration-clone px-6 pb-10 wrap-break-word sheet:px-[6.4rem] print:pt-12">
       <div className="-mx-6 flex flex-col bg-ice px-6 pt-6 pb-2 sheet:-mx-[6.4rem] sheet:px-[6.4rem] sheet:pt-8.5 print:-mt-12">
-        {/* On a phone what died comes first, and when it was and what to do with the sheet below it. */}
+        {/* On a phone the headline comes first, followed by the date and the toolbar. */}
         <header className="contents items-center gap-x-5 text-words sheet:flex">
           <div className="hidden shrink-0 print:block">
             <Wordmark className="text-words" />
@@ -46,7 +48,7 @@ export function ReportSheet({
           </p>
           <div className="order-last mt-3 sheet:order-none sheet:mt-0">{actions}</div>
         </header>
-        {/* The second line is short: beside it is room for the reader's own city. */}
+        {/* The headline's second line is short, which leaves space for the reader's city. */}
         <div className="paper:grid paper:*:col-start-1 paper:*:row-start-1">
           <h1 className="mt-5.5 text-[min(6.5rem,14vw)] leading-[0.94] font-strong tracking-[-0.055em] print:text-[6.5rem]">
             {lost === 0
@@ -109,7 +111,7 @@ export function ReportSheet({
           {closing.map((question) => (
             <li key={question} className="text-field leading-tight font-semibold tracking-[-0.025em]">
               <span className="block sheet:min-h-[2.5em]">{question}</span>
-              {/* Room to write, on paper. */}
+              {/* Ruled lines for answers on the printed page. */}
               <span aria-hidden="true" className="mt-10 hidden border-b border-outline sheet:block" />
               <span aria-hidden="true" className="mt-10 hidden border-b border-outline sheet:block" />
             </li>
@@ -151,7 +153,7 @@ function Part({
   );
 }
 
-/** The reader's own city. Cities, not people, were in the lesson: so everybody may look at any of them. */
+/** The reader's own results. The report identifies cities and not students, so anyone may select any city. */
 function Mine({
   report,
   mine,
@@ -220,5 +222,5 @@ function Mine({
   );
 }
 
-/** A name as a sentence; one that asks ends already. */
+/** Adds a full stop unless the text already ends in sentence punctuation. */
 const sentence = (name: string) => (/[.?!؟।。？！…]$/.test(name) ? name : `${name}.`);

@@ -8,7 +8,7 @@ import { unreachableWords, waitedMs, waitName } from "../_screen/words";
 import { HeardMark } from "../_seat/heard";
 import { happened, isOneTotal, isPlayed, mostExpected, type Played } from "./words";
 
-/** Act by act: what most of the class expected, what happened, and how many had said so. */
+/** For each act: the most common prediction, the outcome and how many students were right. */
 export function ActsTable({ acts, cities }: Pick<ClassReport, "acts" | "cities">) {
   const names = new Map<string, string>(cities.map(({ site, city }) => [site, city]));
   const nameOf = (site: string) => names.get(site) ?? site;
@@ -54,7 +54,7 @@ export function ActsTable({ acts, cities }: Pick<ClassReport, "acts" | "cities">
   );
 }
 
-/** What most of the class expected. A tap on it tells the question, and why each wrong answer is wrong. */
+/** The most common prediction. Expands to show the question and why each wrong answer is wrong. */
 function Expected({ act: { question, expected, whyNot = [] } }: { readonly act: Played }) {
   const answers = question?.answers ?? [];
   const most = mostExpected(expected, answers);
@@ -80,7 +80,7 @@ function Expected({ act: { question, expected, whyNot = [] } }: { readonly act: 
   );
 }
 
-/** One box a student; so many that they would be dust become one bar. A phone has room for the words alone. */
+/** One box per student, narrowed into a bar for a large class. A phone shows only the text. */
 function Right({ right, all }: { readonly right: number; readonly all: number }) {
   return (
     <span className="text-base text-muted sheet:flex sheet:items-center sheet:justify-end sheet:gap-2 sheet:text-xl sheet:text-text">
@@ -91,7 +91,7 @@ function Right({ right, all }: { readonly right: number; readonly all: number })
       <span aria-hidden="true" className={cx("hidden sheet:flex", all <= 16 ? "gap-[0.1875rem]" : "gap-px")}>
         {Array.from({ length: all }, (_, i) => (
           <span
-            // biome-ignore lint/suspicious/noArrayIndexKey: boxes have no names.
+            // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
             key={i}
             className={cx(
               "h-4.5 rounded-[0.1875rem] border-[1.5px] print:print-exact",
@@ -109,7 +109,7 @@ const columns = ["longest wait (s)", "writes lost", "stale reads", "conflicts"] 
 
 const secondsOf = (ms: number) => (ms < 100 ? 0 : (ms / 1000).toFixed(1));
 
-/** The price of each system that the class has run. */
+/** Compares the downtime, lost writes, stale reads and conflicts of the systems that the class ran. */
 export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
   return (
     <table className="w-full text-left tracking-[-0.01em]">
@@ -129,7 +129,7 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
         {acts.map((act, nth) => {
           if (!isPlayed(act)) return null;
           const { id, system, title, result } = act;
-          // The same system is told apart by what became of it.
+          // Acts that ran the same system are distinguished by title.
           const isShared = acts.some((other) => other !== act && other.system === system);
           const { downMs, worstMs = downMs, lostWrites, staleReads, conflicts } = result;
           const waited = downMs < 100 ? 0 : waitedMs(result);
@@ -148,7 +148,7 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
               </th>
               {values.map((value, i) => (
                 <td
-                  // biome-ignore lint/suspicious/noArrayIndexKey: columns in their order.
+                  // biome-ignore lint/suspicious/noArrayIndexKey: the order is fixed.
                   key={i}
                   className={cx(
                     "pl-2 text-right text-lg tracking-[-0.03em] sheet:text-deed",
@@ -169,10 +169,10 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
   );
 }
 
-/** So many boxes say how many; more of them are a number. */
+/** Larger counts are also shown as a number. */
 const boxesMax = 12;
 
-/** Every act that lost something: how much, why, and whose it was. The reader's own are filled. */
+/** Lost writes for each act: the total, the cause and a breakdown by city. The reader's own are highlighted. */
 export function Deaths({
   acts,
   cities,
@@ -200,7 +200,7 @@ export function Deaths({
                   <span aria-hidden="true" className="mb-1 flex h-6.5 items-center gap-1">
                     {Array.from({ length: Math.min(count, boxesMax) }, (_, i) => (
                       <span
-                        // biome-ignore lint/suspicious/noArrayIndexKey: boxes have no names.
+                        // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
                         key={i}
                         className={cx(
                           "h-full w-[0.6875rem] rounded-[0.1875rem] border-2 border-diverged print:print-exact",
@@ -220,10 +220,10 @@ export function Deaths({
   );
 }
 
-/** So many of each question are shown; the others are of one city each. */
+/** Per exercise. Functions further down the list are usually one student's each. */
 const shownMost = 4;
 
-/** The functions of a class, by question: nobody's by name, and the one that ran in every city marked. */
+/** The class's merge functions by exercise, shown anonymously. Marks the one that ran in every city. */
 export function Written({ written }: { readonly written: NonNullable<ClassReport["written"]> }) {
   return written.map(({ act, ask, tried, solved, functions }) => (
     <section key={act} className="border-t border-line py-4 first:border-t-0">

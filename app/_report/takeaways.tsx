@@ -6,12 +6,12 @@ import { takeawayFigures } from "../_screen/takeaway-figures";
 
 type Act = ClassReport["acts"][number];
 
-/** An act without a takeaway of its own is still listed if its figures say something about RTO, RPO or CAP. */
+/** An act without its own takeaway is still listed if its metrics support a conclusion about RTO, RPO or CAP. */
 export function hasTakeaway(act: Act): boolean {
   return act.takeaway !== undefined || takeawayFigures(act)?.conclusion != null;
 }
 
-/** Each act's concept beside the class's own figures. */
+/** Each act's key concept beside the class's measurements. */
 export function Takeaways({ acts }: Pick<ClassReport, "acts">) {
   return (
     <>

@@ -7,36 +7,34 @@ import type { NameOf } from "../_site/names";
 import { listWords } from "../_site/names";
 
 type Act = ClassReport["acts"][number];
-/** An act that was played. */
 export type Played = Act & { readonly result: NonNullable<Act["result"]> };
 
 export const isPlayed = (act: Act): act is Played => act.result !== null;
 
-/** What a class has made, where all of it was votes; else writes. */
+/** The noun for the class's writes: "vote" only if every act was a vote. */
 export const unitOf = (acts: readonly Pick<Act, "does">[]): "vote" | "write" =>
   acts.every(({ does }) => does === "vote") ? "vote" : "write";
 
 type Deeds = ClassReport["cities"][number]["deeds"];
 
-/** What a student did, as the phone told it: the world's clients in the city count only where the class watched. */
+/** A student's write counts as their phone showed them. Background traffic is included only in acts without a task. */
 export function ownDeeds(deeds: Deeds, acts: readonly Act[]): Deeds {
   const isWatched = (act: string) => acts.find(({ id }) => id === act)?.does === "none";
   return deeds.map((deed) => (isWatched(deed.act) ? deed : { ...deed, ...deed.own }));
 }
 
-/** "1 vote", "4 writes". */
 /** "4.2 s", "21 s". */
 function downWords(ms: number): string {
   return ms < 10_000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.round(ms / 1000)} s`;
 }
 
-/** What an act came to, in one short sentence: what was lost first, else how long it took. */
+/** Summarises an act in one sentence: the data loss if there was any, otherwise the downtime. */
 export function happened(act: Played, nameOf: NameOf): string {
   const { shows } = act;
   const result = classResultOf(act.result, act.does);
   const { unknownWrites = 0, gone = [] } = result;
   const unit = `saved ${unitOf([act])}`;
-  // Where a leader died, its side is not one of two halves that met again.
+  // A failover can produce merge data too, but it should not be described as two sides merging.
   const merges = shows === "merge" ? result.merges : null;
   if (result.lostWrites > 0) {
     const unknown = unknownWrites === 0 ? "" : `, ${unknownWrites} unknown`;
@@ -53,7 +51,7 @@ export function happened(act: Played, nameOf: NameOf): string {
   return savedWords(act);
 }
 
-/** What last write wins made of the votes of a cut; null where it kept them all. */
+/** Describes the votes that last-write-wins dropped after a partition; null if it kept them all. */
 function mergedWords({ cast, lww, bySide }: NonNullable<Played["result"]["merges"]>): string | null {
   const kept = bySide.find((side) => side.kept > 0 && side.kept === side.cast);
   const gone = bySide.find((side) => side.kept === 0 && side.cast > 0);
@@ -62,14 +60,14 @@ function mergedWords({ cast, lww, bySide }: NonNullable<Played["result"]["merges
   return lww < cast ? `Of ${cast} votes cast during the partition, ${lww} counted.` : null;
 }
 
-/** Votes are gone because all of them are one number, of which the last write wins. */
+/** Whether votes were lost because they were stored as a single total under last-write-wins. */
 export function isOneTotal({ does, shows, result }: Played): boolean {
   const { merges, fastClock, lostWrites } = result;
   const isReplaced = shows === "merge" && merges !== null && mergedWords(merges) !== null;
   return does === "vote" && lostWrites > 0 && (isReplaced || (fastClock?.beat ?? null) !== null);
 }
 
-/** Nothing was lost: how long it took, or what else the act was about, as the wall had it. */
+/** Summarises an act without losses: its downtime, or the projector's headline if it was about something else. */
 function savedWords(act: Played): string {
   const { result, asks } = act;
   const { downMs, phases, leaderChanges = 0 } = result;
@@ -84,13 +82,13 @@ function savedWords(act: Played): string {
     : `Nothing was lost. Down for ${downWords(downMs)}.`;
 }
 
-/** The answer that most of the class gave; null where nobody was asked, or nobody answered. */
+/** The most common prediction; null if there were none. */
 export function mostExpected(counts: readonly number[] | null, answers: readonly string[]): string | null {
   const most = Math.max(0, ...(counts ?? []));
   return most === 0 ? null : (answers[(counts ?? []).indexOf(most)] ?? null);
 }
 
-/** Nobody marks these: they are to be talked about, or written below. */
+/** Ungraded questions for discussion or written answers. */
 export const closing = [
   "Which of these systems would you trust with your money?",
   "Which one would you use to count votes?",
@@ -111,7 +109,7 @@ const columns = [
   ],
 ];
 
-/** The report as a table for a spreadsheet: one row an act, then one a city. */
+/** The report as CSV: one row per act, then one per city and act. */
 export function csvOf({ acts, cities }: ClassReport): string {
   const rows = acts.filter(isPlayed).map(({ title, system, question, expected, result }) => {
     const answers = question?.answers ?? [];
