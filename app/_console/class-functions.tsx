@@ -1,17 +1,17 @@
 import { accidents, type ClassFunction } from "@/lib/protocol/lab/lesson";
 import type { LeadLesson } from "./rerun-warning";
 
-/** So many are told apart at a glance; further down each has one city. */
+/** Functions further down the list are usually one student's each. */
 const shownMost = 5;
 
-/** What the class has written, and which of it runs in every city: nothing does before the teacher has seen it here. */
+/** Lets the teacher review the students' merge functions and choose the one that every site will run. */
 export function Functions({
   functions,
   isLive,
   lead,
 }: {
   readonly functions: readonly ClassFunction[];
-  /** One of them runs now: another choice begins the act anew. */
+  /** A function is already running, so choosing another restarts the act. */
   readonly isLive: boolean;
   readonly lead: LeadLesson;
 }) {

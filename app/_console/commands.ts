@@ -4,24 +4,24 @@ import type { Command } from "@/lib/protocol/lab/command";
 import type { LabClient } from "@/lib/session/view-model";
 import { listWords, type NameOf } from "../_site/names";
 
-/** One thing the teacher did, and what came of it. */
+/** A teacher's action and its outcome. */
 export type Action = {
   readonly id: number;
-  /** What was done, as a sentence without its full stop: "Mumbai is frozen". */
+  /** Description without a full stop, such as "Mumbai is paused". */
   readonly text: string;
-  /** `pending` until the tabs concerned have confirmed. `note` says who did not, or why it was refused. */
+  /** `pending` until the affected tabs confirm. `note` then names any that did not, or gives the rejection reason. */
   readonly state: "pending" | "done" | "refused";
-  /** What follows from it, or why nothing does. */
+  /** The server's description of the consequence, or of why there is none. */
   readonly follows: string | null;
   readonly note: string | null;
 };
 
-/** Does something, by one command or several at once; true unless it was refused. `text` is how it is told. */
+/** Sends commands concurrently as one action, described by `text`. Resolves to false if any is rejected. */
 export type RunCommands = (text: string, ...commands: readonly Command[]) => Promise<boolean>;
 
 const kept = 12;
 
-/** Sends what the teacher does and remembers the last of it with its results, newest first. */
+/** Sends the teacher's commands and tracks the most recent actions, newest first. */
 export function useCommands(
   client: LabClient,
   nameOf: NameOf,

@@ -27,7 +27,7 @@ const openConsole = openOnce((code): Opened => {
   return { client, ...found };
 });
 
-/** The teacher's page: finds the key, then opens the lab with it. */
+/** Entry point of the teacher's console: looks up the lab key and connects with it. */
 export function ConsoleEntry({ code }: { readonly code: string }) {
   const [opened, setOpened] = useState<Opened | null>(null);
   useEffect(() => setOpened(openConsole(code)), [code]);
@@ -58,13 +58,13 @@ function useReloadOnNewKey(current: string | undefined): void {
 
 type ConsoleKey = {
   readonly key: string;
-  /** False where this browser may keep nothing: then the page's whole address alone opens the console again. */
+  /** False if the browser blocks storage, in which case only the full link reopens the console. */
   readonly isKept: boolean;
 };
 
 /**
- * The console's key: in the fragment of the link the teacher was given, which no request carries, and
- * then in this tab's memory, so that moving about the page keeps it.
+ * Reads the lab key from the URL fragment, which is never sent to the server. Falls back to tab storage, so that the
+ * key survives in-page navigation.
  */
 function consoleKey(code: string): ConsoleKey | null {
   const slot = `key:${code}`;

@@ -15,7 +15,7 @@ import { KeyPage } from "./key-page";
 /** A truncated key is rejected as a malformed request. */
 const keyErrors = ["UNAUTHORIZED", "FORBIDDEN", "BAD_REQUEST"];
 
-/** Draws the console in whichever phase its lab is. */
+/** Renders the console, or a status page while it is connecting, refused or over. */
 export function ConsolePage({
   client,
   code,
@@ -62,10 +62,9 @@ export function ConsolePage({
   }
 }
 
-/** After this long silence is not slowness any more. */
 const patienceMs = 6_000;
 
-/** While the lab server is asked; when it stays silent, what that may be and a way out. */
+/** Loading state that turns into troubleshooting advice if the server does not respond. */
 function Connecting() {
   const [isLate, setLate] = useState(false);
   useEffect(() => {

@@ -8,19 +8,19 @@ import type { Command } from "@/lib/protocol/lab/command";
 import type { PodPicture, SitePicture } from "@/lib/protocol/lab/picture";
 import type { RunCommands } from "./commands";
 
-/** Something that can be wrong with a city. The same button does it and takes it back. */
+/** A site fault that a single button injects and clears. */
 type CityDeed = {
   readonly name: string;
   readonly icon: LucideIcon;
   readonly isDone: (pod: PodPicture, site: SitePicture) => boolean;
   readonly commands: (pod: PodPicture, site: SitePicture, isDone: boolean) => readonly Command[];
-  /** How the deed is told, and its undoing. */
+  /** Status messages for injecting and clearing the fault. They follow the city's name. */
   readonly told: readonly [done: string, undone: string];
 };
 
 const clockAheadMs = 4_000;
 
-/** What a teacher does to a city with one touch, in the order of the menu. */
+/** The common site faults, in menu order. */
 export const cityDeeds: readonly CityDeed[] = [
   {
     name: "Crash",
@@ -57,8 +57,8 @@ export const cityDeeds: readonly CityDeed[] = [
 ];
 
 /**
- * A city that was cut off hears the others again, each link mended by itself: `heal` would mend those of the others
- * too. Where the rest is torn as well it joins the largest part, and the rift stays as it is.
+ * Reconnects an isolated site link by link, because `heal` would restore everybody else's links too. If the other
+ * sites are partitioned, it joins the largest side and the partition remains.
  */
 function mended({ faults, sites }: PodPicture, from: SiteId): readonly Command[] {
   const [largest = []] = partsOf(
@@ -70,13 +70,13 @@ function mended({ faults, sites }: PodPicture, from: SiteId): readonly Command[]
     .map((to) => ({ do: "mend", from, to }));
 }
 
-/** Something that can be wrong with the link between two cities; the same button takes it back. */
+/** A link fault that a single button injects and clears. */
 type LinkDeed = {
   readonly name: string;
-  /** By the two directions of the link as they are. */
+  /** Whether the fault is active, given the condition of both directions. */
   readonly isDone: (there: LinkCondition, back: LinkCondition) => boolean;
   readonly commands: (from: SiteId, to: SiteId, isDone: boolean) => readonly Command[];
-  /** How the deed is told of two cities, and its undoing. */
+  /** Status messages for injecting and clearing the fault. */
   readonly told: readonly [
     done: (from: string, to: string) => string,
     undone: (from: string, to: string) => string,
@@ -100,7 +100,7 @@ const linkDeeds: readonly LinkDeed[] = [
   {
     name: "One way",
     isDone: (there, back) => isCut(there) !== isCut(back),
-    // Mending goes both ways: which of the two was silent need not be known.
+    // `mend` restores both directions, so it does not matter which one was cut.
     commands: (from, to, isDone) => [
       isDone ? { do: "mend", from, to } : { do: "mend", from: to, to: from },
       ...(isDone ? [] : [{ do: "cut", from, to, oneWay: true } as const]),
@@ -130,7 +130,7 @@ const linkDeeds: readonly LinkDeed[] = [
   },
 ];
 
-/** What can be done to one city, beside it on the map. Each button also takes back what it did. */
+/** Fault toggles for one site, shown beside it on the map. */
 export function CityMenu({
   pod,
   site,
@@ -160,7 +160,7 @@ export function CityMenu({
   );
 }
 
-/** What can be done to the link between two cities. */
+/** Fault toggles for the link between two sites. */
 export function LinkMenu({
   pod,
   from,
@@ -193,7 +193,7 @@ export function LinkMenu({
   );
 }
 
-/** A small card that belongs to something on the map: its name, and large buttons two by two. */
+/** Pop-up card with a title and a two-column grid of buttons. */
 function MenuFrame({
   name,
   onDetails,
@@ -231,21 +231,18 @@ function MenuFrame({
   );
 }
 
-/** The cluster may need this long to notice that a city is gone; until then the button says what was done. */
+/** The cluster may take this long to detect a crash. Until then the button shows its optimistic state. */
 const noticedWithinMs = 6_000;
 
-/**
- * A button that does and undoes in the same place. While it waits for the answer a second, hasty touch does
- * nothing, so that it cannot take back the first.
- */
+/** Toggles a fault. Clicks are ignored while a request is pending, so that a double click cannot undo itself. */
 export function ToggleDeed({
   isDone,
   act,
   children,
 }: {
-  /** What the last picture of the cluster says. */
+  /** Whether the fault is active in the latest snapshot. */
   readonly isDone: boolean;
-  /** Does it, or takes it back where it is done. */
+  /** Injects the fault, or clears it if `isDone`. Resolves to whether the command was accepted. */
   readonly act: (isDone: boolean) => Promise<boolean>;
   readonly children: ReactNode;
 }) {

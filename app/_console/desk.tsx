@@ -25,11 +25,10 @@ import { StudentTextButton } from "./student-text";
 import { useLessonSteps } from "./use-lesson-steps";
 import { Verdict } from "./verdict";
 
-/** What stands at the left while people join is this wide, in heights of a city's name. */
+/** Map margin for the join panel, in label heights. */
 const besideJoining = 26;
-/** Without a lesson the code and the name of the system stand over the map too. */
+/** Map margin for the lab code and system name in a lab without a lesson, in label heights. */
 const underTitle = 11;
-/** Bots that make a class of one teacher. */
 const rehearsal = 10;
 
 type DeskProps = {
@@ -41,7 +40,7 @@ type DeskProps = {
   readonly timeline: Readonly<Record<string, readonly TraceEvent[]>>;
 };
 
-/** The teacher's desk: the lesson on the left, the class as a map on the right, everything else behind Details. */
+/** The teacher's console: the lesson plan on the left, the interactive map on the right, the rest under Details. */
 export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskProps) {
   const [podId, setPodId] = useState<string | null>(null);
   const [details, setDetails] = useState<Section | null>(null);
@@ -49,10 +48,10 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
   const [line, setLine] = useState<CutLine | null>(null);
   const pod = lab.pods.find(({ id }) => id === podId) ?? lab.pods[0] ?? null;
   const cities = [...(pod?.sites ?? []), ...lab.cities].map(({ city }) => city).join();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: names change with the cities, not with each picture.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: names depend on the cities, not on each snapshot.
   const nameOf = useMemo(() => namesOf(pod), [cities]);
   const { run, actions } = useCommands(client, nameOf);
-  // Of several pods the map shows one, and what is done on the map is done to that one.
+  // Commands from the map apply only to the pod that it shows.
   const runHere: RunCommands = (text, ...commands) =>
     run(text, ...commands.map((command) => (pod === null ? command : { ...command, pod: pod.id })));
   const address = useJoinAddress(lab.code);
@@ -88,7 +87,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
       />
     );
   }
-  // Where nobody can write the map is as dark as the night, and what stands over it needs a ground of its own.
+  // A side that cannot write is drawn dark, so text over the map needs its own background.
   const label = pod?.sides.some(({ canWrite }) => !canWrite)
     ? "lg:rounded-2xl lg:bg-canvas lg:px-4 lg:py-2"
     : "";
@@ -237,7 +236,7 @@ function Brand({ code, onCode }: { readonly code: string; readonly onCode: () =>
   );
 }
 
-/** A lab without a lesson is about its system. */
+/** Heading for a lab without a lesson. */
 function SystemTitle({ pod, onChange }: { readonly pod: PodPicture; readonly onChange: () => void }) {
   return (
     <div className="mt-3 flex flex-wrap items-baseline gap-x-4">
@@ -254,11 +253,11 @@ function SystemTitle({ pod, onChange }: { readonly pod: PodPicture; readonly onC
 const look =
   "inline-flex min-h-11 items-center justify-center gap-2 rounded-[0.875rem] bg-surface px-4 text-base font-city whitespace-nowrap";
 
-/** On a phone Heal stays under the thumb, where a lesson has its Next. */
+/** On a phone, pins Heal to the bottom of the screen beside Next. */
 const besideNext =
   "max-lg:fixed max-lg:bottom-4 max-lg:left-4 max-lg:z-20 max-lg:min-h-18 max-lg:w-26 max-lg:rounded-[1.625rem] max-lg:px-2 max-lg:leading-tight max-lg:whitespace-normal";
 
-/** What concerns the whole class, always in the same place. */
+/** Controls that affect the whole class. */
 function Bar({
   lab,
   screenUrl,

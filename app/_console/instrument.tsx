@@ -8,14 +8,16 @@ import { WorldMap } from "../_map/world-map";
 import type { RunCommands } from "./commands";
 import { CityMenu, LinkMenu } from "./deeds";
 
-/** What is chosen on the map: a city, or the link between two. */
+/** A city, or the link between two cities. */
 export type Chosen = readonly [city: string] | readonly [from: string, to: string];
 
-/** Free for the words over the map and under it, in heights of a city's name. */
+/** Margins that leave space for the header and footer, in label heights. */
 const room = { top: 6.5, right: 2.5, bottom: 5, left: 2.5 };
 const onPhone = { top: 1.5, right: 2, bottom: 1.5, left: 2 };
 
-/** The class as a map that is also the instrument: a city, a link, or a line through the room. */
+/**
+ * The console's map. The teacher selects a city or link to inject a fault, or draws a line to partition the network.
+ */
 export function Instrument({
   lab,
   pod,
@@ -36,9 +38,9 @@ export function Instrument({
   readonly cut: CutLine | null;
   readonly onCut: (cut: CutLine | null) => void;
   readonly onDetails: () => void;
-  /** What stands at the left of the map is this wide, in heights of a city's name. */
+  /** Left margin, in label heights. */
   readonly aside?: number;
-  /** What stands over it is this high. */
+  /** Top margin, in label heights. */
   readonly above?: number;
 }) {
   const isWide = useWide();
@@ -74,7 +76,7 @@ export function Instrument({
   );
 }
 
-/** The sites on both sides of the line; whoever is a customer goes with the city that serves it. */
+/** The sites on each side of the line. Client-only seats are omitted: they follow the site that serves them. */
 export function groupsOf({ sides }: CutLine, pod: PodPicture): SiteId[][] {
   return sides
     .map((side) => pod.sites.map(({ id }) => id).filter((id) => side.includes(id)))

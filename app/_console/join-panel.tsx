@@ -8,9 +8,9 @@ import { SelectField, TextField } from "../_kit/field";
 
 const otherAddress = "other";
 
-/** Which of this computer's addresses the class uses. */
+/** State of the picker for the server address that students use. */
 export type JoinAddress = {
-  /** The origin that code and links are made of. */
+  /** Origin for the QR code and join links. */
   readonly origin: string;
   /** The teacher has not chosen an address, so `origin` follows the network. */
   readonly isAutomatic: boolean;
@@ -22,8 +22,8 @@ export type JoinAddress = {
 };
 
 /**
- * The addresses the server knows of itself, the likeliest first, and the one chosen. A teacher who
- * opened `localhost` gets the first that another computer can reach.
+ * Lists the server's addresses, most likely first, and tracks the teacher's choice. On `localhost` it defaults to the
+ * first address that other devices can reach.
  */
 export function useJoinAddress(code: string): JoinAddress {
   const origins = useJoinOrigins(code);
@@ -44,7 +44,7 @@ export function useJoinAddress(code: string): JoinAddress {
   };
 }
 
-/** How students get in: the code, a QR code, and the address that both are made of. */
+/** The lab code, join link and QR code, with an address picker. */
 export function JoinPanel({ code, address }: { readonly code: string; readonly address: JoinAddress }) {
   const joinUrl = `${address.origin}/lab/${code}`;
   return (

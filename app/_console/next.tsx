@@ -3,13 +3,13 @@ import { type ReactNode, type UIEvent, useEffect, useRef, useState } from "react
 import type { PodPicture } from "@/lib/protocol/lab/picture";
 import { useTicking } from "../_kit/use-store";
 
-/** The one button that leads through the lesson. On a phone it stays under the thumb. */
+/** Advances the lesson. Pinned to the bottom of the screen on a phone. */
 export function NextButton({
   step,
   children,
 }: {
   readonly step: Step | null;
-  /** What stands under the words of the step. */
+  /** Rendered below the step's label. */
   readonly children?: ReactNode;
 }) {
   return (
@@ -41,7 +41,7 @@ export function NextButton({
   );
 }
 
-/** How long until the same happens by itself. */
+/** Time left until the lesson advances automatically. */
 export function ByItself({ pod, atMs }: { readonly pod: PodPicture; readonly atMs: number }) {
   const leftMs = atMs - useTicking(pod.nowMs, true);
   if (leftMs <= 0) return null;
@@ -50,7 +50,7 @@ export function ByItself({ pod, atMs }: { readonly pod: PodPicture; readonly atM
   );
 }
 
-/** What Next does now, in words, and how; null while there is nothing to do. */
+/** The label and handler of the Next button. */
 export type Step = {
   readonly words: string;
   readonly go: () => Promise<unknown>;
@@ -102,9 +102,8 @@ const typing = "input, select, textarea, [contenteditable]";
 const operable = `${typing}, button, a, summary, [role=button]`;
 
 /**
- * The keys that lead through a lesson: Space, and what a presenter's clicker sends. Space belongs to a control
- * that was reached by keyboard. A control that was clicked lets go of it: whoever crashed a city with the mouse and
- * then presses Space wants to go on, not to restart the city.
+ * Binds Space and a presenter clicker's keys to Next and Back. A control with keyboard focus keeps Space. A clicked
+ * control is blurred, so that Space after crashing a city advances the lesson instead of restarting the city.
  */
 export function usePresenterKeys(next: Step | null, back: (() => void) | null): void {
   const steps = useRef({ next, back });
@@ -112,7 +111,7 @@ export function usePresenterKeys(next: Step | null, back: (() => void) | null): 
   useEffect(() => {
     function onKey(event: KeyboardEvent): void {
       const target = event.target instanceof Element ? event.target : null;
-      // The line through the room is laid with arrow keys of its own.
+      // The partition line handles arrow keys itself.
       if (event.defaultPrevented) return;
       if (event.altKey || event.ctrlKey || event.metaKey || target?.closest(typing)) return;
       // Holding Enter would click the focused button again and again.

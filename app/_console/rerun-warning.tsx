@@ -12,6 +12,7 @@ export type LeadLesson = (text: string, command: Command) => Promise<unknown>;
 
 type Pending = { readonly rerun: Rerun; readonly text: string; readonly command: Command };
 
+/** Returns `lead`, which sends a lesson command, and the confirmation dialog that it may open. */
 export function useRerunWarning(
   lesson: LessonPicture | null,
   run: RunCommands,

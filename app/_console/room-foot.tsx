@@ -3,10 +3,9 @@ import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
 import { isHere } from "@/lib/protocol/view";
 import { LossMark } from "../_site/site-mark";
 
-/** Names shown before the rest is counted. */
 const namesShown = 3;
 
-/** The class in one line: who is here, who has done what was asked, who is quiet, and what is lost. */
+/** Class summary: attendance, progress on the current task and lost writes. */
 export function RoomFoot({
   lab,
   pod,
@@ -76,7 +75,7 @@ function Count({
   );
 }
 
-/** What those have done who did what the act asks now; null while it asks nothing. */
+/** Label for the number of students who have done the current task; null if there is no task. */
 function doneWords({ step, question, task }: NonNullable<LessonPicture["act"]>): string | null {
   return step === "predict" && question !== null ? "have answered" : taskWords[task.do];
 }

@@ -23,7 +23,7 @@ const longAnswerChars = 36;
 
 type Jump = (act: ActPicture) => void;
 
-/** The lesson from its first act to its last: what each came to, what happens now, and what is to come. */
+/** The sidebar: finished acts with their results, the current act with its script and controls, and upcoming acts. */
 export function RunOfShow({
   lesson,
   teacher,
@@ -36,7 +36,7 @@ export function RunOfShow({
 }: {
   readonly lesson: LessonPicture;
   readonly teacher: TeacherPicture | null;
-  /** How many cities are here, bots included. */
+  /** Number of connected cities, including bots. */
   readonly here: number;
   readonly code: string;
   readonly nameOf: NameOf;
@@ -107,7 +107,7 @@ export function RunOfShow({
             act={act.id}
             bots={stalled.botsNeeded}
             run={run}
-            // A stalled run is worth nothing, but a result is.
+            // Ask before discarding a result, but not before discarding a stalled run.
             lead={act.step === "explain" ? lead : run}
             why={`Nobody can write: ${unreachableWords(stalled.missing.map(nameOf))}, and too few sites are left.`}
             label={`Restart with those present${stalled.botsNeeded === 0 ? "" : ` and ${counted(stalled.botsNeeded, "bot")}`}`}
@@ -156,7 +156,7 @@ function useScrollToAct(index: number) {
   return section;
 }
 
-/** Offers to begin an act again that has too few sites, after adding `bots` bots. */
+/** Offers to add `bots` bots and restart an act that has too few sites. */
 function RestartAct({
   act,
   bots,
@@ -226,7 +226,7 @@ function ActList({
   );
 }
 
-/** What a lesson rarely needs. On a phone it stands behind "All acts", so that the map is on the first screen. */
+/** Rarely used controls. On a phone they go under "All acts", so that the map is visible without scrolling. */
 function ActControls({
   act,
   teacher,
@@ -292,7 +292,7 @@ function Steps({ now }: { readonly now: (typeof actSteps)[number] }) {
   );
 }
 
-/** What the class expects: the teacher sees it, the screen does not. */
+/** Live prediction counts, which the projector does not show. */
 function Expectations({
   answers,
   counts,
@@ -329,7 +329,7 @@ function Expectations({
   );
 }
 
-/** What an act came to, in three words: "3 votes lost", "21.0 s down", "nothing lost". */
+/** A short summary such as "3 lost", "21.0 s down" or "nothing lost". */
 function resultWords(act: ActPicture): string | null {
   if (act.result === null) return null;
   const result = classResultOf(act.result, act.does);
@@ -337,6 +337,6 @@ function resultWords(act: ActPicture): string | null {
   if (result.lostWrites > 0) return `${result.lostWrites} lost`;
   if (result.backgroundLost > 0) return `${result.backgroundLost} lost (background)`;
   if (result.unknownWrites !== undefined) return `${result.unknownWrites} unknown`;
-  // Where nobody took over, the time until somebody helped is what is remembered.
+  // Without a failover, the main result is the downtime until somebody intervened.
   return result.phases === null && result.downMs > 0 ? `${seconds(result.downMs)} down` : "nothing lost";
 }

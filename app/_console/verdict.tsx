@@ -15,8 +15,8 @@ type VerdictProps = {
 };
 
 /**
- * The one sentence over the map: what follows from what was done last, or why nothing does, until another city
- * leads. Before anything was done it says how things stand, or what the map is for.
+ * The status line above the map. Shows the outcome of the teacher's last action until a new primary takes over, and
+ * otherwise the cluster's state or a usage hint.
  */
 export function Verdict({ lab, pod, server, latest }: VerdictProps) {
   const leader = pod?.sites.find(({ id }) => id === pod.view.primary);
@@ -25,8 +25,7 @@ export function Verdict({ lab, pod, server, latest }: VerdictProps) {
   const at = `${pod?.id} ${lesson?.act?.step} ${teacher?.next} ${away}`;
   const [told, setTold] = useState({ id: latest?.id, leader: leader?.id, at });
   if (told.id !== latest?.id) setTold({ id: latest?.id, leader: leader?.id, at });
-  // Once the lesson has gone on or broken something itself, or a tab was closed or has come back, what the teacher did
-  // before is no longer how things stand.
+  // The last action is out of date once the lesson advances or injects a fault, or a tab leaves or returns.
   const isPast = told.at !== at;
   const news = !isPast && latest?.state === "done" && leader !== undefined && leader.id !== told.leader;
   return (
@@ -42,7 +41,7 @@ function sentence({ lab, pod, server, latest }: VerdictProps): string {
   if (server === "away") return "The lab server is unreachable. Reconnecting…";
   if (latest?.state === "refused") return `That did not work. ${latest.note}`;
   if (lab.frozen) return "The class is paused.";
-  // A step of the lesson is told by the run of show.
+  // Lesson commands have no text, because the lesson plan already shows their effect.
   const isTold = latest !== undefined && latest.text !== "";
   if (isTold && latest.state === "pending") return `${latest.text}…`;
   const stuck = pod === null ? null : whyAllWait(pod);
@@ -53,23 +52,23 @@ function sentence({ lab, pod, server, latest }: VerdictProps): string {
   if (pod.sites.every(({ status }) => status === "empty")) return "Nobody is here yet.";
   if (pod.outage !== null && pod.outage.firstOkMs === null) return "Nobody can write.";
   if (pod.sides.length > 0) return riftHeadline(pod.sides);
-  // Cities that have not come together yet are not down.
+  // Sites that are still connecting are not down.
   const isForming = lab.lesson?.act?.isForming === true;
   return (isForming ? null : brokenWords(pod)) ?? "Drag across the map to partition it";
 }
 
-/** So many sentences are read at a glance; more of them are counted. */
+/** Beyond this many faults, only the first is described and the rest are counted. */
 const mostTold = 2;
 
 /**
- * What is wrong with the cities now, for whoever did not see it being done: after a reload, at a second console, and
- * when the lesson did it. Null where nothing is.
+ * Describes the active site faults, or returns null. Covers faults that this console did not see being injected:
+ * before a reload, from a second console or by the lesson.
  */
 function brokenWords(pod: PodPicture): string | null {
   const sentences = pod.sites.flatMap((site) => wordsOf(pod, site) ?? []);
   if (sentences.length === 0) return null;
   const leader = pod.sites.find(({ id }) => id === pod.view.primary);
-  // A city that is well has no sentence of its own, and who leads now is what one wants to know.
+  // There is space to name the primary too, unless it is the faulty site.
   if (sentences.length === 1 && leader !== undefined && wordsOf(pod, leader) === null)
     return `${sentences[0]} ${leader.city} is the ${primaryTerm(pod)}.`;
   return sentences.length <= mostTold
