@@ -19,7 +19,7 @@ import { LinkForm, PartitionForm } from "./link-form";
 import { FiguresCard, TrafficCard } from "./measured";
 import { SiteList } from "./site-list";
 
-/** Everything behind Details, in the order of its menu. */
+/** In menu order. */
 const sections = [
   { id: "system", title: "Cluster" },
   { id: "cities", title: "Cities" },
@@ -37,27 +37,27 @@ type DetailsProps = {
   readonly events: readonly TraceEvent[];
   readonly address: JoinAddress;
   readonly nameOf: NameOf;
-  /** Concerns the whole class. */
+  /** Sends commands to the whole lab. */
   readonly run: RunCommands;
-  /** Concerns the pod that is shown. */
+  /** Sends commands to the displayed pod. */
   readonly runHere: RunCommands;
   readonly section: Section;
-  /** The city that Details were opened for. */
+  /** The site selected on the map when Details was opened. */
   readonly chosen: string | null;
   readonly onSection: (section: Section) => void;
   readonly onClose: () => void;
-  /** What was done last, and what follows from it. */
+  /** Status of the teacher's last action. */
   readonly news: ReactNode;
 };
 
-/** Everything an expert may want, a page for each concern, over the console and never in its way. */
+/** The console's advanced controls, one page per section. Replaces the main view while open. */
 export function Details(props: DetailsProps) {
   const { lab, pod, section, onSection, onClose, news } = props;
   useEscape(onClose);
-  // On a phone the page is longer than the window, and its title is at the top.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: each part is read from its beginning.
+  // On a phone the page scrolls, so each section must start at the top.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever the section changes.
   useEffect(() => {
-    // Newer browsers return a promise here, which React would take for a clean-up and fail.
+    // Newer browsers return a promise here, which React would mistake for a clean-up function.
     scrollTo(0, 0);
   }, [section]);
   const menu = <SectionMenu section={section} onSection={onSection} />;
@@ -154,7 +154,7 @@ function Page({ menu, ...props }: DetailsProps & { readonly menu: ReactNode }) {
   }
 }
 
-/** The workbench over the cluster that runs, or over a plain one while the class is in its lobby. */
+/** The configuration workbench for the running cluster, or for the default cluster while in the lobby. */
 function SystemPage({
   lab,
   pod,
@@ -183,13 +183,12 @@ function SystemPage({
   );
 }
 
-/** On a phone the menu is wider than the screen: the part that is open is in sight. */
+/** Centres the active item, because the menu overflows on a phone. */
 function showWhole(button: HTMLButtonElement | null): void {
   const menu = button?.closest("ul");
   if (button && menu) menu.scrollLeft = button.offsetLeft - (menu.clientWidth - button.offsetWidth) / 2;
 }
 
-/** The way from one part of Details to another, at the foot of each. */
 function SectionMenu({
   section,
   onSection,
@@ -218,7 +217,6 @@ function SectionMenu({
   );
 }
 
-/** One plain page of Details: its title, and what belongs to it. */
 function DetailsPage({
   title,
   aside,

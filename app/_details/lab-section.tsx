@@ -9,7 +9,7 @@ import { download } from "../_kit/download";
 import { TextField } from "../_kit/field";
 import { eraseLab, type LabFile, readLabFile } from "../_lab/api";
 
-/** The lab itself: who gets in, what it is called, what it keeps, and its end. */
+/** Lab administration: joining, locking, downloads, reset and deletion. */
 export function LabSection({
   lab,
   labKey,
@@ -123,7 +123,7 @@ function PhaseForm({ phase, run }: { readonly phase: string; readonly run: RunCo
   );
 }
 
-/** What was recorded, as files: the trace for tools, the report for people. */
+/** Download buttons for a pod's report and trace. */
 function Files({
   lab,
   pod,

@@ -18,7 +18,7 @@ const conditions = [
   { name: "lossPct", label: "Loss (%)", most: 100 },
 ] as const;
 
-/** Everything that can be done to one link. */
+/** Injects and clears faults on a single link. */
 export function LinkForm({ pod, run, nameOf }: PodFormProps) {
   const nodes = [...pod.sites.map((site) => site.id as string), ...outsiders];
   const [ends, setEnds] = useState<{ from?: string; to?: string }>({});
@@ -119,7 +119,7 @@ const sides = [
 ] as const;
 const outsiderSides = [{ value: "all", text: "reaches all" }, ...sides] as const;
 
-/** Splits the pod: who is in one group hears nobody of another. */
+/** Partitions the pod into up to three groups, optionally including the coordinator and the edge. */
 export function PartitionForm({ pod, run, nameOf }: PodFormProps) {
   const sites = pod.sites.map((site) => site.id as string);
   const [chosen, setChosen] = useState<Readonly<Record<string, Side>>>({});
@@ -180,5 +180,4 @@ export function PartitionForm({ pod, run, nameOf }: PodFormProps) {
   );
 }
 
-/** What a form is given that breaks and mends the network of a pod. */
 type PodFormProps = { readonly pod: PodPicture; readonly run: RunCommands; readonly nameOf: NameOf };

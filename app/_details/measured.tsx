@@ -8,7 +8,7 @@ import { clockTime, seconds } from "../_kit/format";
 import { Card } from "../_kit/section";
 import { LossMark } from "../_site/site-mark";
 
-/** What was measured so far, and the outage as the world's clients saw it. */
+/** A pod's metrics, its latest outage as clients saw it, and recent write conflicts. */
 export function FiguresCard({ pod }: { readonly pod: PodPicture }) {
   const outage = outageOf(pod);
   return (
@@ -58,9 +58,9 @@ function outageText(outage: OutageView | null): string {
     : `between acknowledged writes in the last outage; ${failed}`;
 }
 
-/** Customers of the world: the traffic against which outages are measured. */
+/** Controls the background traffic by which downtime is measured. */
 export function TrafficCard({ pod, run }: { readonly pod: PodPicture; readonly run: RunCommands }) {
-  /** Null until somebody types: the field says what runs. */
+  /** Null until edited, so that the field follows the current rate. */
   const [typed, setTyped] = useState<string | null>(null);
   const [writes, setWrites] = useState("50");
   const on = pod.trafficPerSec > 0;
@@ -124,7 +124,7 @@ export function TrafficCard({ pod, run }: { readonly pod: PodPicture; readonly r
 
 type Figure = { readonly name: string; readonly value: string; readonly wrong: boolean };
 
-/** A pod's figures in the order they are told. Lost writes are wrong data as soon as there is one. */
+/** Metrics in display order. `wrong` highlights data loss. */
 function figuresOf(figures: PodFigures): readonly Figure[] {
   const { availabilityPct } = figures;
   return [
@@ -149,7 +149,7 @@ function roundDown(pct: number): string {
 
 type OutageView = { readonly ms: number; readonly open: boolean; readonly failed: number };
 
-/** How long the world's writes have not succeeded, or did not the last time; both ends on the server's clock. */
+/** The current or most recent outage, measured on the server's clock. */
 function outageOf(pod: PodPicture): OutageView | null {
   if (pod.outage === null) return null;
   const { lastOkMs, firstOkMs, failed } = pod.outage;

@@ -11,7 +11,7 @@ import { viaWords } from "../_site/in-words";
 import { SiteIcon } from "../_site/site-mark";
 import { siteStateOf, siteWords } from "../_site/site-state";
 
-/** Every city with its state in words and everything that can be done to it: the map for everybody. */
+/** Every site with its status and fault controls. Also serves as the accessible alternative to the map. */
 export function SiteList({
   pod,
   run,
@@ -56,7 +56,7 @@ function SiteFacts({ pod, site }: { readonly pod: PodPicture; readonly site: Sit
 
 type ActionProps = { readonly pod: PodPicture; readonly site: SitePicture; readonly run: RunCommands };
 
-/** What can be done to one city: the few common things in sight, the rest one step away. */
+/** The common fault toggles, with the other controls collapsed below them. */
 function SiteActions({ pod, site, run }: ActionProps) {
   if (site.status === "empty") return null;
   return (
@@ -83,7 +83,7 @@ function SiteActions({ pod, site, run }: ActionProps) {
   );
 }
 
-/** What is rarely wanted: each with the words of its button, and how it is told. */
+/** Each entry is a button label, a status message and a command. */
 function rareDeeds(
   pod: PodPicture,
   { id: site, city, role }: SitePicture,
@@ -136,7 +136,7 @@ function RareActions({ pod, site, run }: ActionProps) {
 
 type ConditionProps = { readonly pod: PodPicture; readonly site: SitePicture; readonly run: RunCommands };
 
-/** What can be wrong with a site that goes on: its clock, its disk and the pace at which it applies writes. */
+/** Faults that degrade a running site: clock skew, disk latency and a limited apply rate. */
 function ConditionForms({ pod, site, run }: ConditionProps) {
   const condition = pod.faults.sites.find((entry) => entry.site === site.id)?.condition;
   const { id, city } = site;
@@ -220,7 +220,7 @@ function NumberForm({
   );
 }
 
-/** One site as a named group with its state in words; everything that belongs to it goes inside. */
+/** An ARIA group named after the city and headed by the site's role and status. */
 function SiteGroup({
   site,
   children,
@@ -231,7 +231,7 @@ function SiteGroup({
   readonly className?: string;
 }) {
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a fieldset is for controls; this is a thing with a state.
+    // biome-ignore lint/a11y/useSemanticElements: the group describes a site, not a set of form fields.
     <div role="group" aria-label={site.city} className={className}>
       <div className="flex min-w-0 items-center gap-2">
         <SiteIcon state={siteStateOf(site)} />
@@ -245,10 +245,10 @@ function SiteGroup({
   );
 }
 
-/** With traffic every replica is a write or two behind at any moment; that is not the matter with it. */
+/** Under traffic a healthy replica is always a write or two behind. */
 const lagShown = 3;
 
-/** What is the matter with a site besides its role and status: faults in force there, and lag. */
+/** Describes a site's active faults and replication lag. */
 function siteNotes(pod: PodPicture, site: SitePicture): string[] {
   if (site.status === "empty") return [];
   const condition = pod.faults.sites.find((entry) => entry.site === site.id)?.condition;
