@@ -7,7 +7,7 @@ import { clockTime } from "../_kit/format";
 import { inWords } from "../_site/in-words";
 import { listWords, type NameOf } from "../_site/names";
 
-/** Events as sentences, in the order given, with the lab's time before each. */
+/** A timestamped list of events as sentences, in the order given. */
 export function Feed({
   events,
   nameOf,
@@ -38,10 +38,10 @@ export function Feed({
   );
 }
 
-/** Tells an event in words; null for what is not told. */
+/** Returns null for events that should be omitted. */
 type Teller = (event: TraceEvent, nameOf: NameOf) => string | null;
 
-/** The first `count` events that have a sentence; of equal neighbours the first. */
+/** The first `count` events that have a description, without consecutive duplicates. */
 export function tellable(
   events: readonly TraceEvent[],
   nameOf: NameOf,
@@ -57,7 +57,7 @@ export function tellable(
   return told;
 }
 
-/** One event of a pod's story as a sentence; null for the kinds that are told elsewhere. */
+/** Describes cluster-level events. Operations, messages and storage events return null. */
 function describeEvent(event: TraceEvent, nameOf: NameOf): string | null {
   const site = nameOf(event.site);
   switch (event.kind) {
@@ -92,7 +92,7 @@ function describeEvent(event: TraceEvent, nameOf: NameOf): string | null {
   }
 }
 
-/** "Switched from postgres-async to etcd-raft: …": the coordinator knows systems by their ids. */
+/** Replaces the preset ids in the coordinator's "Switched from postgres-async to etcd-raft: …" with display names. */
 function reasonWords(reason: string): string {
   return reason.replace(
     /^Switched from (.+?) to ([^\s.,:]+)/,
@@ -116,7 +116,7 @@ const detected = {
 
 type Fields = { readonly [key: string]: Json };
 
-/** What was done, as a sentence. Fields come from a trace and may be anything. */
+/** Describes a fault event. Its fields come from a trace and may have any shape. */
 export function faultSentence(verb: string, raw: Json, nameOf: NameOf): string {
   const fields: Fields =
     typeof raw === "object" && raw !== null && !Array.isArray(raw) ? (raw as Fields) : {};
@@ -190,14 +190,14 @@ function applyWords(opsPerSec: Json | undefined): string {
     : "applies writes at full speed again";
 }
 
-/** A preset by its name, else the axes that were changed: the view that follows says what comes of it. */
+/** Names the preset and any changed settings. The view event that follows describes the effect. */
 function configureWords({ preset, ...axes }: Fields): string {
   const changed = listWords(Object.entries(axes).map(([axis, value]) => axisWords(axis, value)));
   if (typeof preset !== "string") return `The cluster is reconfigured: ${changed}`;
   return `The cluster is reconfigured: ${presetWords(preset)}${changed === "" ? "" : `, with changes to ${changed}`}`;
 }
 
-/** `merge: siblings`; of what has parts of its own, the name alone. */
+/** `merge: siblings`, or just the name if the value is an object. */
 function axisWords(axis: string, value: Json): string {
   return typeof value === "object" ? axis : `${axis}: ${value}`;
 }

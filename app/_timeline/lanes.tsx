@@ -15,7 +15,7 @@ const windowMs = 120_000;
 const top = 20;
 const bottom = 18;
 const epochNameWidth = 54;
-/** Fill is never the only sign: what is not well is hatched, thin or hollow as well. */
+/** Relative to the row, so that states differ by more than colour. */
 const barHeight: Record<SiteState, number> = {
   primary: 1,
   replica: 0.56,
@@ -29,10 +29,9 @@ const barHeight: Record<SiteState, number> = {
 };
 
 /**
- * One row a site over the last `windowMs`: a bar whose height and colour say what the site was, a
- * vertical rule where each epoch began, a bracket over the time in which links were cut, and a band where the
- * world's writes did not succeed.
- * A picture: the feed beside it says the same in words.
+ * Swimlane chart of the last `windowMs`, with one row per site. Bars show each site's state, vertical rules mark new
+ * epochs, brackets mark cut links and a band marks the latest outage. Hidden from screen readers, which get the event
+ * feed instead.
  */
 export function Lanes({ pod, events }: { readonly pod: PodPicture; readonly events: readonly TraceEvent[] }) {
   const frame = useRef<HTMLDivElement>(null);
@@ -103,7 +102,7 @@ function EpochRules({
   const shown = epochsOf(events).filter(({ atMs }) => atMs >= from);
   return shown.map(({ atMs, epoch }, i) => {
     const next = shown[i + 1];
-    // Of two names in one place the later one is the present.
+    // If two labels would overlap, keep the later epoch's.
     const isHidden = next !== undefined && x(next.atMs) - x(atMs) < epochNameWidth;
     return (
       <g key={epoch} transform={`translate(${x(atMs)} 0)`}>
@@ -118,7 +117,7 @@ function EpochRules({
   });
 }
 
-/** A bracket in the colour of what is cut off, with its word where an epoch's name leaves room for it. */
+/** A bracket over each period with cut links, labelled unless an epoch label is in the way. */
 function CutTimes({
   pod: { nowMs, sites },
   events,
@@ -214,13 +213,13 @@ function tickTimes(from: number, to: number): number[] {
   return ticks;
 }
 
-/** A stretch of time in which a site was one thing. */
+/** A period during which a site's state did not change. */
 type Stretch = { readonly state: SiteState; readonly fromMs: number; readonly toMs: number };
 type EpochStart = { readonly atMs: number; readonly epoch: number };
 
 type Known = { role: Role; status: "alive" | "suspect" | "dead" | "asleep" };
 
-/** What one event says about a site, or null when it says nothing. */
+/** The site's state after an event; null if the event does not concern it. */
 function learn(event: TraceEvent, site: string, known: Known): Known | null {
   if (event.kind === "role" && event.site === site) return { role: event.role, status: "alive" };
   if (event.kind === "detect" && event.target === site) return { ...known, status: event.state };
@@ -231,9 +230,9 @@ function learn(event: TraceEvent, site: string, known: Known): Known | null {
 }
 
 /**
- * A site's past as stretches of equal state, from the pod's events (oldest first) up to now. Where no event
- * tells anything yet, the picture's present state stands for the whole time; and who is first told of by what
- * befell it was there before, in a part of the story that is no longer kept.
+ * Reconstructs a site's state over time from events, oldest first. Without any, its current state is used throughout.
+ * If the first event is a failure, earlier events have been trimmed and the site is assumed to have been alive until
+ * then.
  */
 export function stretchesOf(events: readonly TraceEvent[], site: SitePicture, nowMs: number): Stretch[] {
   const stretches: { state: SiteState; fromMs: number; toMs: number }[] = [];
@@ -256,7 +255,7 @@ export function stretchesOf(events: readonly TraceEvent[], site: SitePicture, no
   return [{ state: present, fromMs: 0, toMs: nowMs }];
 }
 
-/** When each reign began. */
+/** When each epoch began. */
 export function epochsOf(events: readonly TraceEvent[]): EpochStart[] {
   const starts: EpochStart[] = [];
   for (const event of events) {
@@ -267,10 +266,9 @@ export function epochsOf(events: readonly TraceEvent[]): EpochStart[] {
   return starts;
 }
 
-/** A time in which links were cut or pulled. */
 type CutTime = { readonly fromMs: number; readonly toMs: number };
 
-/** When some link was cut, from the first cut until the last one was mended, up to now. */
+/** Periods in which at least one link was cut or pulled. An ongoing period ends at `nowMs`. */
 export function cutTimesOf(
   events: readonly TraceEvent[],
   sites: readonly SiteId[],
