@@ -1,16 +1,16 @@
 import type { LinkStatus, LinkVia } from "@/lib/net/link";
 import type { NameOf } from "./names";
 
-/** `mumbai.1:15`: the fifteenth operation of the tab that runs Mumbai; `edge-2:7`: of one of the world's clients. */
+/** Matches operation ids: `mumbai.1:15` is Mumbai's 15th operation, and `edge-2:7` is background client 2's 7th. */
 const opId = /(?<!["\w.])([a-z][a-z-]*)(?:\.(\d+)|-(\d+)):(\d+)/g;
-/** The engine knows a city by its id alone, and spells it so: "at Sao Paulo". */
+/** The engine has only site ids, so its messages spell cities without accents: "at Sao Paulo". */
 const place = / at (\p{Lu}\p{Ll}+(?: \p{Lu}\p{Ll}+)*)/gu;
-/** Where a write was made is part of its name. */
+/** Matches the redundant location in "Mumbai's write 15 at Mumbai". */
 const saidTwice = /(\p{Lu}[\p{L} -]*)'s write (\d+) at \1/gu;
 
 /**
- * A write's id ("Mumbai's write 15"), or a sentence of the engine, in the names that the page uses. What is no
- * write of this pod stays as it is.
+ * Replaces operation and site ids in an engine message with display names, such as "Mumbai's write 15". Ids that do
+ * not belong to this pod are left unchanged.
  */
 export function inWords(text: string, nameOf: NameOf): string {
   const named = text.replace(
@@ -27,7 +27,6 @@ export function inWords(text: string, nameOf: NameOf): string {
   return placed.replace(saidTwice, "$1's write $2");
 }
 
-/** A link's status as people say it. */
 export const linkWords: Record<LinkStatus, string> = {
   up: "up",
   connecting: "connecting",
@@ -35,7 +34,6 @@ export const linkWords: Record<LinkStatus, string> = {
   pulled: "unplugged",
 };
 
-/** The path a link takes, as its badge says it. */
 export const viaWords: Record<LinkVia, string> = {
   direct: "direct",
   turn: "relayed (TURN)",

@@ -4,7 +4,7 @@ import { isHere } from "@/lib/protocol/view";
 
 type Deciders = { readonly near: number; readonly all: number };
 
-/** Where a majority decides, how many of it are among these cities. */
+/** Live voters among `cities` (`near`) and voters in total (`all`). Null unless the cluster needs a majority. */
 function decidersAmong(cities: readonly string[], { view, sites }: SeatPod): Deciders | null {
   if (view.cluster.mode !== "consensus" && !isCertified(view.cluster)) return null;
   const voters = votersOf(view);
@@ -12,13 +12,13 @@ function decidersAmong(cities: readonly string[], { view, sites }: SeatPod): Dec
   return { near: near.length, all: voters.length };
 }
 
-/** That one number says which side goes on. */
+/** A side's share of the voters, which determines whether it can keep writing. */
 export function decidersWords({ cities }: SeatSide, pod: SeatPod): string | null {
   const deciders = decidersAmong(cities, pod);
   return deciders && `${deciders.near} of the ${deciders.all} voters`;
 }
 
-/** Why nobody can be chosen to lead: those who decide are nowhere more than half. Null where somebody can. */
+/** Explains that no side has a majority of the voters; null if one does, or none is needed. */
 export function noMajorityWords(pod: SeatPod): string | null {
   const { sides, sites } = pod;
   const parts = sides.length > 0 ? sides.map(({ cities }) => cities) : [sites.map(({ id }) => id)];

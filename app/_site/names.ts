@@ -3,7 +3,7 @@ import type { SeatPicture, SeatPod } from "@/lib/protocol/lab/seat-picture";
 import { valuesIn } from "@/lib/protocol/siblings";
 import { shortValue } from "../_kit/format";
 
-/** What people call a node: a city for a site, and a plain name for the two outsiders. */
+/** Maps a node id (a site, the coordinator or the edge) to its display name. */
 export type NameOf = (node: string) => string;
 
 const outsiders: Readonly<Record<string, string>> = {
@@ -11,13 +11,13 @@ const outsiders: Readonly<Record<string, string>> = {
   edge: "external clients",
 };
 
-/** Names of a pod's nodes; an unknown id is shown as it is. */
+/** Display names for a pod's nodes. Unknown ids are returned unchanged. */
 export function namesOf(pod: SeatPod | null): NameOf {
   const cities = new Map(pod?.sites.map((site) => [site.id as string, site.city]) ?? []);
   return (node) => cities.get(node) ?? outsiders[node] ?? node;
 }
 
-/** The same for a whole class: its customers are cities too. */
+/** Display names for a whole lab, including client-only cities. */
 export function namesOfClass(lab: SeatPicture | null): NameOf {
   const cities = new Map(lab?.cities.map(({ site, city }) => [site as string, city]) ?? []);
   const inPods = lab?.pods.map(namesOf) ?? [];
@@ -28,7 +28,7 @@ export function namesOfClass(lab: SeatPicture | null): NameOf {
   };
 }
 
-/** What the site that takes the writes is called. */
+/** "leader" under consensus, otherwise "primary". */
 export function primaryTerm(pod: Pick<SeatPod, "view"> | null): "leader" | "primary" {
   return pod?.view.cluster.mode === "consensus" ? "leader" : "primary";
 }
@@ -39,7 +39,7 @@ export function listWords(words: readonly string[]): string {
   return `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`;
 }
 
-/** A value as people say it: a set is a list, a page its number of lines, a city has its name. */
+/** Formats a value for students: a set as a list, a page as its line count and a site id as its city. */
 export function valueWords(value: Json, nameOf: NameOf, chars = 240): string {
   const beside = valuesIn(value);
   if (beside !== null) return beside.map((each) => valueWords(each, nameOf, chars / 2)).join(" or ");

@@ -1,12 +1,12 @@
 import { type SiteState, stateColours } from "./site-state";
 
-/** A hexagon standing on its point, radius 10. */
+/** A pointy-topped hexagon of radius 10. */
 const hexagon = "M0-10 8.66-5V5L0 10-8.66 5V-5Z";
 const outerHexagon = "M0-13.2 11.43-6.6V6.6L0 13.2-11.43 6.6V-6.6Z";
 
 /**
- * The shape of a site, centred on 0,0 with radius about 10: shape first, then glyph, then colour, so
- * that nobody needs to see colours. Draw it inside an SVG; it is a picture and says nothing aloud.
+ * A site's symbol as an SVG fragment, centred on the origin with a radius of about 10. States differ in shape and
+ * glyph, not just colour. It has no accessible name.
  */
 export function SiteMark({ state }: { readonly state: SiteState }) {
   const { fill, stroke, ink } = stateColours[state];
@@ -88,7 +88,7 @@ function Glyph({ text, ink }: { readonly text: string; readonly ink: string }) {
   );
 }
 
-/** The shape on its own, for lists and legends; the words stand beside it. */
+/** A standalone, decorative `SiteMark` for lists and legends. */
 export function SiteIcon({ state, className }: { readonly state: SiteState; readonly className?: string }) {
   return (
     <svg viewBox="-14 -14 28 28" aria-hidden="true" className={className ?? "size-7 shrink-0"}>
@@ -97,7 +97,7 @@ export function SiteIcon({ state, className }: { readonly state: SiteState; read
   );
 }
 
-/** The shape of wrong data, beside the words that tell of a loss nobody decided. */
+/** The icon for lost writes. */
 export function LossMark({ className = "size-3.5" }: { readonly className?: string }) {
   return <SiteIcon state="diverged" className={className} />;
 }

@@ -2,13 +2,13 @@ import { isLearner } from "@/lib/protocol/deciders";
 import type { SitePicture } from "@/lib/protocol/lab/picture";
 import type { Role, Status, View } from "@/lib/protocol/view";
 
-/** The one thing a city's shape says. */
+/** A site's role and status, reduced to the one symbol that represents it. */
 export type SiteState =
   | "primary"
   | "replica"
-  /** Holds a copy, and has no vote in what is decided. */
+  /** A non-voting replica. */
   | "learner"
-  /** Holds nothing: another city serves it. */
+  /** A client that stores no data and is served by another site. */
   | "customer"
   | "syncing"
   | "suspect"
@@ -25,8 +25,8 @@ const byRole: Record<Role, SiteState> = {
 };
 
 /**
- * Which shape stands for a site. Who is gone is first of all gone; else the shape says who leads, also in a cut
- * network, where the sides are told apart by their ground.
+ * Being down takes precedence over role. A partitioned site keeps its role's symbol, because the map's background
+ * already shows the sides.
  */
 export function siteStateOf({
   role,
@@ -46,7 +46,7 @@ export function siteStateOf({
   return byStatus[status];
 }
 
-/** The same for a site of a pod: who has a copy and no vote, or is no member at all, has a shape of its own. */
+/** Like `siteStateOf`, but uses the view to distinguish learners and non-members from replicas. */
 export function siteStateIn(
   site: Pick<SitePicture, "id" | "role" | "status" | "isUnreachable">,
   view: View,
@@ -57,20 +57,20 @@ export function siteStateIn(
   return isLearner(site.id, view) ? "learner" : "replica";
 }
 
-/** A site in words: "Mumbai, primary, epoch 3", with its status added when something is the matter. */
+/** "Mumbai, primary, epoch 3", followed by the status unless the site is alive. */
 export function siteSentence(site: SitePicture, view: View): string {
   const vote = isLearner(site.id, view) ? ", non-voting" : "";
   return `${site.city}, ${siteWords(site)}${vote}`;
 }
 
-/** The same without the city. */
+/** Role, epoch and status, without the city's name. */
 export function siteWords(site: Pick<SitePicture, "role" | "status" | "epoch" | "isUnreachable">): string {
   if (site.status === "empty") return "nobody here yet";
   const matter = site.status === "alive" ? "" : `, ${site.status}`;
   return `${site.role}, epoch ${site.epoch}${site.isUnreachable ? ", unreachable" : matter}`;
 }
 
-/** Colours of a state as classes; `ink` is for a glyph on top of it. */
+/** CSS classes for each state; `ink` is for the glyph. */
 export const stateColours: Record<SiteState, { fill: string; stroke: string; ink: string }> = {
   primary: { fill: "fill-primary", stroke: "stroke-primary", ink: "fill-primary-ink" },
   replica: { fill: "fill-replica", stroke: "stroke-replica", ink: "fill-replica-ink" },
@@ -83,7 +83,6 @@ export const stateColours: Record<SiteState, { fill: string; stroke: string; ink
   empty: { fill: "fill-none", stroke: "stroke-outline", ink: "fill-outline" },
 };
 
-/** What each shape means, for legends. */
 export const stateWords: Record<SiteState, string> = {
   primary: "primary or leader: accepts writes",
   replica: "replica: holds a copy of the data",
