@@ -13,18 +13,18 @@ const createdSchema = z.object({
   consoleUrl: z.string(),
   joinUrls: z.array(z.string()),
 });
-/** A lab as the server made it. `key` operates it; whoever holds it is the teacher. */
+/** The response to creating a lab. Anyone who holds `key` has the teacher's rights. */
 export type CreatedLab = z.infer<typeof createdSchema>;
 
 const refusalSchema = z.object({ error: z.object({ code: z.enum(apiErrorCodes), message: z.string() }) });
 const away: ApiError = { code: "UNAVAILABLE", message: "The lab server cannot be reached." };
 
-/** What a lab is to be: one of the lessons, or a system without one. */
+/** A lab runs either a lesson or a preset on its own. */
 export type LabWish =
   | { readonly lesson: string | Lesson }
   | { readonly title?: string; readonly preset: string; readonly sites: number };
 
-/** Makes a new lab. `serverKey` is asked for where the server's operator has reserved that. */
+/** `serverKey` is needed only if the operator has restricted lab creation. */
 export function createLab(wish: LabWish, serverKey: string): Promise<Result<CreatedLab, ApiError>> {
   const key = serverKey.trim() === "" ? {} : { authorization: `Bearer ${serverKey.trim()}` };
   const headers = { "content-type": "application/json", ...key };
@@ -33,12 +33,12 @@ export function createLab(wish: LabWish, serverKey: string): Promise<Result<Crea
 
 const publicSchema = z.object({ code: z.string(), joinUrls: z.optional(z.array(z.string())) });
 
-/** Looks a code up, so that a wrong one is told before a page is opened for it. */
+/** Fetches a lab's public details, for example to validate a code before navigating to it. */
 export function findLab(code: string): Promise<Result<z.infer<typeof publicSchema>, ApiError>> {
   return call(`/api/labs/${encodeURIComponent(code)}`, {}, publicSchema);
 }
 
-/** What a class expected, and what happened; `token` is for whoever was there. */
+/** Fetches the class report. `token` is the one given to participants. */
 export function readReport(code: string, token: string): Promise<Result<ClassReport, ApiError>> {
   const headers = { authorization: `Bearer ${token}` };
   return call(`/api/labs/${encodeURIComponent(code)}/lesson-report`, { headers }, classReportSchema);
@@ -54,27 +54,26 @@ export function readStudentText(
   return call(path, { headers: { authorization: `Bearer ${key}` } }, studentTextSchema);
 }
 
-/** Erases a lab with everything it holds. There is no way back. */
+/** Permanently deletes a lab and all its data. */
 export function eraseLab(code: string, key: string): Promise<Result<unknown, ApiError>> {
   const headers = { authorization: `Bearer ${key}` };
   return call(`/api/labs/${encodeURIComponent(code)}`, { method: "DELETE", headers }, z.unknown());
 }
 
-/** Everything recorded of a class; `token` is for whoever may see it again. */
+/** Lists a lab's recordings. `token` must grant replay access. */
 export function readRecordings(code: string, token: string): Promise<Result<Recordings, ApiError>> {
   const headers = { authorization: `Bearer ${token}` };
   return call(`/api/labs/${encodeURIComponent(code)}/recordings`, { headers }, recordingsSchema);
 }
 
-/** Reads a pod's trace, whether its act is over or not. */
+/** Fetches a pod's trace, even while its act is still running. */
 export function readTrace(code: string, token: string, pod: string): Promise<Result<Blob, ApiError>> {
   return readFile(code, token, pod, "trace", (answer) => answer.blob());
 }
 
-/** What was recorded of a pod: every event, or what it all came to. */
 export type LabFile = "trace" | "report";
 
-/** Reads one of a pod's files as text. */
+/** Fetches a pod's trace or report as text. */
 export function readLabFile(
   code: string,
   key: string,

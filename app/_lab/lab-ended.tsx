@@ -1,7 +1,7 @@
 import { buttonClass } from "../_kit/button";
 import { MessagePage } from "../_kit/message-page";
 
-/** After the lab is erased or its time is up. */
+/** Shown once a lab has expired or been deleted. */
 export function LabEnded() {
   return (
     <MessagePage

@@ -1,6 +1,6 @@
 /**
- * Gives a page the one thing it is about (its seat, its lab) however often React mounts the page: these
- * hold sockets and a site's process, and live until the page itself goes away.
+ * Memoises `open` for the latest lab code. Seats and lab clients own sockets and a running site, so they must survive
+ * React remounts and live as long as the page.
  */
 export function openOnce<T>(open: (code: string) => T): (code: string) => T {
   let opened: { readonly code: string; readonly value: T } | null = null;

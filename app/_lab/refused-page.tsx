@@ -15,14 +15,14 @@ const unexpected: Copy = {
   again: true,
 };
 
-/** The same to who holds the lab's address: it was not mistyped, it is over. */
+/** `LAB_NOT_FOUND` for the console and projector, which are opened by link, so a typo is unlikely. */
 const ended: Copy = {
   title: (code) => <>There is no lab {code}</>,
   next: "It may have expired or been deleted, along with its data. You can start a new one.",
   again: false,
 };
 
-/** What each refusal means to a person, and what to do next. */
+/** Title, advice (`next`) and whether a retry may help (`again`), by error code. */
 const copy: Partial<Record<ApiErrorCode, Copy>> = {
   LAB_NOT_FOUND: {
     title: (code) => <>There is no lab {code}</>,
@@ -61,7 +61,7 @@ const copy: Partial<Record<ApiErrorCode, Copy>> = {
   },
 };
 
-/** A page for whatever the server refused: what it means, what to do, and the way there. */
+/** Error page for a connection that the server rejected. */
 export function RefusedPage({
   error,
   code,
@@ -79,7 +79,7 @@ export function RefusedPage({
       actions={
         <>
           {again && (
-            // A full load of the bare address: nothing of the failed try is carried over.
+            // A full page load without query or fragment, so that no state from the failed attempt survives.
             <a href={`/${page}/${code}`} className={buttonClass("main", "normal")}>
               Try again
             </a>

@@ -10,7 +10,7 @@ export function useRedactor(picture: RunningSeat["picture"]): Redactor | null {
   return useMemo(() => (ids === "" ? null : createRedactor(ids.split(","))), [ids]);
 }
 
-/** A seat's view with the text masked that the teacher has removed. */
+/** Masks the text that the teacher has removed from a seat's view. */
 export function useRedacted(view: SeatView): SeatView {
   const redactor = useRedactor(view.phase === "running" ? view.picture : null);
   return useMemo(() => {
