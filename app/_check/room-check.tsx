@@ -10,7 +10,7 @@ import { Headline, Say } from "../_seat/frame";
 import { HeardMark } from "../_seat/heard";
 import { verdictOf } from "./verdict";
 
-/** Before class: one page, opened on the teacher's laptop and on two phones, says what the room's network carries. */
+/** Pre-class network test. Opened on the teacher's laptop and two phones, it reports which connections work. */
 export function RoomCheckPage() {
   const [check, setCheck] = useState<RoomCheck | null>(null);
   useEffect(() => {
@@ -69,10 +69,7 @@ function Header({ devices }: { readonly devices: number | null }) {
   );
 }
 
-/**
- * The verdict first, then what was measured, then what to do. On a laptop the verdict has the whole width, and the
- * picture is as large as what stands beside it.
- */
+/** The verdict, the measurements and the recommended action. */
 export function Checked({ room }: { readonly room: Room }) {
   const { headline, rows, todo, more, direct, phonesToCome } = verdictOf(room);
   return (
@@ -111,7 +108,7 @@ export function Checked({ room }: { readonly room: Room }) {
   );
 }
 
-/** The way for the phones: a code to scan, and the same in letters. */
+/** QR code and address for opening this page on the phones. */
 function OtherDevices({ room }: { readonly room: Room }) {
   const here = location.origin;
   const origin = (isLoopback(here) ? room.origins.find((each) => !isLoopback(each)) : null) ?? here;
@@ -139,7 +136,7 @@ const aloud: Readonly<Record<PathFound["direct"], string>> = {
   blocked: "The devices cannot reach each other directly; the server relays their messages.",
 };
 
-/** The lab and two phones: a line where they reach each other, a gap where they do not. */
+/** Diagram of the server and two phones, showing whether the phones can connect directly. */
 function RoomPicture({ direct }: { readonly direct: PathFound["direct"] }) {
   return (
     <svg

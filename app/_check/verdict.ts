@@ -4,21 +4,23 @@ import type { HeardLine } from "../_seat/heard";
 type Row = { readonly look: HeardLine["look"]; readonly name: string; readonly value: string };
 export type Verdict = {
   readonly headline: string;
-  /** What a teacher should do, also when that is nothing. */
+  /** Recommended action for the teacher. */
   readonly todo: string;
   readonly more: string | null;
   readonly rows: readonly Row[];
   readonly direct: PathFound["direct"] | "alone";
-  /** Many networks carry what a laptop says to a phone, and keep phones apart: two of them are needed to know. */
+  /**
+   * Phones still needed. Many networks isolate phones from each other but not from a laptop, so the test takes two.
+   */
   readonly phonesToCome: number;
 };
 
-/** Slower than this through the lab, and a vote takes a visible time to reach the screen. */
+/** Above this relay latency, votes reach the projector with a visible delay. */
 const slowMs = 400;
-/** Clocks further apart than this would decide by themselves whose write is the later one. */
+/** Above this skew, the devices' own clocks would decide which write counts as the latest. */
 const apartMs = 1_000;
 
-/** What this room's network is good for, from what all its devices have found. */
+/** Rates the room's network from the measurements of all its devices. */
 export function verdictOf({ devices }: Pick<Room, "devices">): Verdict {
   const found = devices.flatMap((device) => (device.found === null ? [] : [device.found]));
   const phones = new Set(devices.filter((device) => device.found?.kind === "phone").map(({ id }) => id));
@@ -54,7 +56,7 @@ export function verdictOf({ devices }: Pick<Room, "devices">): Verdict {
   return { ...conclusion({ direct, polls, isSlow, phonesToCome }), rows, direct, phonesToCome };
 }
 
-/** Large words break where they can; this one must not. */
+/** Word joiners stop a headline from wrapping at the hyphen. */
 const wifi = "Wi\u2060-\u2060Fi";
 
 type Findings = {
@@ -123,7 +125,7 @@ function directRow(direct: Verdict["direct"], ms: number | null): Omit<Row, "nam
 
 function clockRow(ahead: readonly number[]): Omit<Row, "name"> {
   if (ahead.length === 0) return waiting;
-  // A device that is alone is compared with the lab's clock.
+  // A single device is compared with the server's clock.
   const all = ahead.length === 1 ? [0, ...ahead] : ahead;
   const apart = Math.max(...all) - Math.min(...all);
   const value = `${Math.max(0.1, Math.round(apart / 100) / 10)} s`;
