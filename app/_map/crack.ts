@@ -1,26 +1,26 @@
 import type { Box, Frame, Point } from "./place";
 
-/** Something that the crack must leave on one side: a city's mark, or the words that name a side. */
+/** A box that the crack must keep on its own side: a city marker or a side's caption. */
 export type Body = Frame & {
   readonly side: number;
-  /** How far the crack had better stay away, in heights of a name; a mark has its name above or below it. */
+  /** Preferred vertical clearance, in label heights. Leaves space for a label above or below a marker. */
   readonly near?: number;
-  /** How far to its left and right the crack had better not cross its height: so wide is the name over or under it. */
+  /** Preferred horizontal clearance, in label heights. Allows for a label that is wider than its marker. */
   readonly beside?: number;
-  /** Where not all can keep their side, this one does before any other. */
+  /** Takes priority when not every obstacle can stay on its side. */
   readonly isFirm?: boolean;
 };
-/** A line from the left edge of the drawing to the right one. */
+/** The jagged polyline that separates two sides of a partition, from the map's left edge to its right. */
 export type Crack = readonly Point[];
 
-/** The drawing is searched on a grid: this many columns, and rows that reach a little beyond both edges. */
+/** Size of the search grid. Rows extend past the top and bottom by `overscan`, a fraction of the height. */
 const columns = 96;
 const rows = 76;
 const beyond = 0.06;
 
 /**
- * The cracks between sides, which lie above each other in the order given: one fewer than there are sides. Each
- * runs where it bends least while every body keeps its side; `unit` is the height of a city's name.
+ * Routes a crack between each pair of adjacent `sides`, listed from top to bottom. Each takes the straightest route
+ * that keeps every obstacle on its side. `unit` is the height of a city label.
  */
 export function cracksBetween(
   bodies: readonly Body[],
@@ -38,7 +38,7 @@ export function cracksBetween(
   return cracks;
 }
 
-/** The order of sides from top to bottom whose cracks bend least: by where they lie on average, or turned round. */
+/** Orders sides from top to bottom by mean position. Two sides are swapped if that gives a clearly cheaper crack. */
 export function orderOfSides(
   bodies: readonly Body[],
   count: number,
@@ -63,7 +63,7 @@ export function orderOfSides(
 
 type Split = Omit<Body, "side"> & { readonly isAbove: boolean };
 
-/** The cheapest way from edge to edge: never through a body, far from names where it can, straight where it may. */
+/** Finds the minimum-cost path across the grid by dynamic programming, one column at a time. */
 function courseBetween(
   bodies: readonly Split[],
   box: Box,
@@ -94,11 +94,11 @@ function courseBetween(
   return { line, cost };
 }
 
-/** Going up or down is dear at first and then by the height: one cliff looks better than a long slope. */
+/** A row change has a fixed cost plus a cost per unit of height, because one step looks better than a long slope. */
 const turnCost = 0.35;
 const riseCost = 0.9;
 
-/** From which row each row is reached most cheaply: its own, or the best one above or below it. */
+/** For each row, the cheapest predecessor row and the cost from it. Linear time: one sweep down and one up. */
 function cheapestRows(
   costs: readonly number[],
   step: number,
@@ -121,7 +121,7 @@ function cheapestRows(
   return { from, least };
 }
 
-/** What it costs to pass at each height: much inside or beyond a body, a little near one, where its name would stand. */
+/** Cost of crossing column `x` at each height: high inside an obstacle or on its wrong side, low merely near it. */
 function costInColumn(
   x: number,
   bodies: readonly Split[],
@@ -141,7 +141,7 @@ function costInColumn(
     let cost = y < edge || y > box.height - edge ? 0.6 : 0;
     for (const { top, bottom, isAbove, near, weight } of inTheWay) {
       const clear = (isAbove ? y - bottom : top - y) / unit;
-      // Deeper is worse, so that between two bodies that leave no room the line runs in the middle.
+      // The cost grows with depth, so the line runs midway between two obstacles that leave no gap.
       if (clear < 0.25) cost += weight * (1 + (0.25 - clear) ** 2);
       else if (clear < near) cost += 0.5 * (near - clear) ** 2;
     }
@@ -150,7 +150,7 @@ function costInColumn(
   };
 }
 
-/** The height of a line at `x`. */
+/** Interpolates the line's y coordinate at `x`. */
 export function heightAt(line: Crack, x: number): number {
   const after = line.findIndex((point) => point.x >= x);
   const b = line[after === -1 ? line.length - 1 : after] ?? { x, y: 0 };
@@ -159,8 +159,8 @@ export function heightAt(line: Crack, x: number): number {
 }
 
 /**
- * The kinks of the logo, as steps along the line and off it, in heights of a name: a long run, a step, half a
- * step back; upwards and downwards, and never twice the same in one picture.
+ * A zigzag modelled on the logo, as distances along and off the line in label heights. It is long enough not to
+ * repeat visibly.
  */
 const kinks: readonly (readonly [along: number, off: number])[] = [
   ...([
@@ -205,7 +205,7 @@ const kinks: readonly (readonly [along: number, off: number])[] = [
   ] as const),
 ];
 
-/** Breaks a course with kinks. Where one would take a city to the other side, the line keeps to its course. */
+/** Adds the zigzag to a route, except on steep stretches and where it would put a city on the wrong side. */
 function kinked(course: Crack, bodies: readonly Split[], box: Box, unit: number): Crack {
   const slope = slanted(course, bodies, unit);
   const offsets: Point[] = [{ x: -2 * unit, y: 0 }];
@@ -220,7 +220,7 @@ function kinked(course: Crack, bodies: readonly Split[], box: Box, unit: number)
   return xs.map((x) => ({ x, y: heightAt(slope, x) + heightAt(offsets, x) }));
 }
 
-/** Whether a point of the line leaves every body on its own side, with a little room. */
+/** Whether a point leaves every obstacle on its own side, with a small margin. */
 function keepsSides({ x, y }: Point, bodies: readonly Split[], unit: number): boolean {
   return bodies.every(
     (body) =>
@@ -230,11 +230,14 @@ function keepsSides({ x, y }: Point, bodies: readonly Split[], unit: number): bo
   );
 }
 
-/** How far a step leans for its height, the gentlest first, and to which side of its place. */
+/**
+ * Candidate slopes for a step, gentlest first. `lean` is half its width per unit of height; `aside` shifts it
+ * sideways.
+ */
 const leans = [1.3, 0.9, 0.6, 0.4, 0.25].flatMap((lean) => [0, 1, -1].map((aside) => ({ lean, aside })));
 const upright = { lean: 0.05, aside: 0 };
 
-/** The corners of a course, its upright steps leaned as far as its neighbours and the bodies allow. */
+/** Reduces a route to its corners and slants each vertical step as far as its neighbours and the obstacles allow. */
 function slanted(course: Crack, bodies: readonly Split[], unit: number): Crack {
   const steps = course.flatMap((to, i) => {
     const from = course[i - 1];
@@ -267,7 +270,7 @@ function slanted(course: Crack, bodies: readonly Split[], unit: number): Crack {
   return [...line, { x: last.x + 3 * unit, y: last.y }];
 }
 
-/** Whether a box lies wholly below one crack and above the next one; both may be missing. */
+/** Whether a box lies entirely between two cracks. A missing crack imposes no limit. */
 export function isBetween(
   box: Frame,
   over: Crack | undefined,

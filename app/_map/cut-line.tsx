@@ -4,7 +4,7 @@ import { cities as known } from "@/lib/scenario/cities";
 import type { Layout } from "./layout";
 import type { Box, CitySpot, Point } from "./place";
 
-/** A line drawn through the room, and who would be on which side of it. Points are parts of the map's size. */
+/** A proposed partition: the line, in fractions of the map's size, and the city ids on each side of it. */
 export type CutLine = {
   readonly line: readonly Point[];
   readonly sides: readonly [first: readonly string[], second: readonly string[]];
@@ -16,11 +16,13 @@ type CutProps = Box & {
   readonly onCut: (cut: CutLine | null) => void;
 };
 
-/** A pointer that moves less than this has clicked, and draws no line. */
+/** A shorter pointer movement counts as a click. */
 const pressed = 8;
 const keyStep = 0.04;
 
-/** Drawing a line across the map by pointer, touch or arrow keys; what to spread on the drawing and on its handle. */
+/**
+ * Lets the user draw a partition line. Returns pointer handlers for the SVG and an arrow-key handler for its handle.
+ */
 export function useCutLine({ layout, width, height, cut, onCut }: CutProps) {
   const from = useRef<{ readonly start: Point; readonly line: Point[] } | null>(null);
   const spots = [...layout.spots.values()];
@@ -42,7 +44,7 @@ export function useCutLine({ layout, width, height, cut, onCut }: CutProps) {
       const to = at(event);
       const last = line.at(-1) ?? start;
       if (Math.hypot((to.x - last.x) * width, (to.y - last.y) * height) < pressed) return;
-      // Only now it is a line: a press on a city must stay a press on that city.
+      // Capture only once dragging has started, or clicks would never reach the cities.
       event.currentTarget.setPointerCapture(event.pointerId);
       from.current = { start, line: [...(line.length === 0 ? [start] : line), to] };
       propose(from.current.line);
@@ -75,7 +77,7 @@ export function useCutLine({ layout, width, height, cut, onCut }: CutProps) {
   return { drawing, onKeyDown };
 }
 
-/** What both sides would be called, with how many cities. */
+/** The name and city count of each side. */
 export function sideWords({ sides }: CutLine): readonly string[] {
   const parts = sides.map((ids) => known.filter(({ id }) => ids.includes(id)));
   const names = sideNames(parts);
@@ -84,7 +86,7 @@ export function sideWords({ sides }: CutLine): readonly string[] {
   );
 }
 
-/** The two parts of the map on either side of a drawn line, as outlines to tint the land with. */
+/** SVG paths for the areas on either side of the line, used to tint the land. */
 export function halvesOf(cut: CutLine, box: Box): readonly [string, string] {
   const line = lengthened(drawnOn(cut, box), box);
   const [first, last] = [line[0], line.at(-1)];
@@ -104,7 +106,9 @@ export function halvesOf(cut: CutLine, box: Box): readonly [string, string] {
 const drawnOn = ({ line }: CutLine, { width, height }: Box) =>
   line.map(({ x, y }) => ({ x: x * width, y: y * height }));
 
-/** The line itself: drawn where a hand went, dashed where it goes on, with both sides named at its left end. */
+/**
+ * The partition line: solid where it was drawn, dashed where it is extended, with the sides labelled at its left end.
+ */
 export function CutLineDrawing({
   cut,
   width,
@@ -136,7 +140,7 @@ export function CutLineDrawing({
       <path d={path(drawn)} className="stroke-text" strokeWidth="5" />
       <circle cx={end.x} cy={end.y} r="11" className="fill-text stroke-canvas" strokeWidth="3" />
       <g
-        // A phone has little room beside its cities.
+        // Smaller on a phone.
         fontSize={em * (width < em * 40 ? 1.1 : 1.45)}
         strokeWidth={em * 0.4}
         className="fill-text stroke-canvas font-strong tracking-[-0.02em] [paint-order:stroke]"
@@ -160,8 +164,8 @@ export function CutLineDrawing({
 }
 
 /**
- * Which cities fall on which side of a line drawn by hand. Its ends are lengthened to the edges of the map; a city
- * is on the first side when a walk away from the line's left meets it an even number of times.
+ * Splits the cities by a freehand line, extended past the map's edges. Uses ray casting: a city is on the first side
+ * if a ray along the line's normal crosses the line an even number of times.
  */
 export function sidesOfLine(
   stroke: readonly Point[],
@@ -183,7 +187,7 @@ export function sidesOfLine(
   ];
 }
 
-/** The way from a line to its first side, of length 1: upwards for a line from left to right, however it was drawn. */
+/** Unit normal towards the first side. Points up for a horizontal line, whichever way it was drawn. */
 function awayFrom(line: readonly Point[]): Point {
   const [first, last] = [line[0], line.at(-1)];
   if (first === undefined || last === undefined) return { x: 0, y: -1 };
@@ -192,7 +196,7 @@ function awayFrom(line: readonly Point[]): Point {
   return { x: (last.y - first.y) / length, y: (first.x - last.x) / length };
 }
 
-/** A stroke whose ends go on, in the direction from its first point to its last, until they leave the map. */
+/** Extends both ends of a stroke past the map's edges, along its overall direction. */
 function lengthened(stroke: readonly Point[], box: Box): readonly Point[] {
   const [first, last] = [stroke[0], stroke.at(-1)];
   if (first === undefined || last === undefined) return [];
@@ -203,7 +207,7 @@ function lengthened(stroke: readonly Point[], box: Box): readonly Point[] {
   return [{ x: first.x - dx, y: first.y - dy }, ...stroke, { x: last.x + dx, y: last.y + dy }];
 }
 
-/** Whether the ways from `a` to `b` and from `c` to `d` cross. */
+/** Whether segments `ab` and `cd` intersect. */
 function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
   return turns(a, b, c) !== turns(a, b, d) && turns(c, d, a) !== turns(c, d, b);
 }

@@ -7,10 +7,7 @@ import atlas from "world-atlas/land-110m.json";
 
 const topology = atlas as unknown as Topology<{ land: GeometryObject }>;
 const whole = feature(topology, topology.objects.land);
-/**
- * The land of the world, coarse: a ground to recognise, not a map to navigate by. Without Antarctica, which no
- * cable reaches.
- */
+/** Low-resolution land masses, without Antarctica, which has no sites. */
 const land: MultiPolygon = {
   type: "MultiPolygon",
   coordinates: ("features" in whole ? whole.features : [whole])
@@ -21,8 +18,8 @@ const land: MultiPolygon = {
 export const landOutline = (projection: GeoProjection) => geoPath(projection).digits(0)(land) ?? "";
 
 /**
- * Its outline under a projection. It comes in a file of its own: no page waits for the shape of Greenland. A page draws
- * itself many times a second, and projects the world once.
+ * The projected coastline. Loaded lazily so that no page waits for the atlas, and memoised because the map renders
+ * many times a second.
  */
 export function Land({ id, projection }: { readonly id: string; readonly projection: GeoProjection }) {
   const outline = useMemo(() => landOutline(projection), [projection]);

@@ -27,32 +27,33 @@ import {
 
 export type Layout = {
   readonly projection: GeoProjection;
-  /** Its height in the drawing. */
+  /** The equator's y coordinate. */
   readonly equator: number;
   readonly spots: ReadonlyMap<string, CitySpot>;
   readonly names: readonly PlacedName[];
-  /** From north to south as drawn; empty while the network is whole. */
+  /** The sides of a partition from top to bottom; empty if there is no partition. */
   readonly parts: readonly Part[];
   readonly gap: number;
 };
 
-/** Radius of the hole where one city held everything, in heights of a city's name. */
+/** Radius of the outage marker that replaces a crashed single server, in label heights. */
 const holeReach = 5.2;
 
-/** Sizes of the drawing: `em` is the height of a city's name, `mark` the radius of a copy in such heights. */
+/** `em` is the height of a city label in pixels; `mark` is a replica marker's radius in label heights. */
 export type Scale = Box & { readonly em: number; readonly mark: number };
 
-/** What the places on a map depend on. */
 export type Facts = {
   readonly cities: readonly MapCity[];
   readonly links: readonly MapLink[];
   readonly sides: readonly MapSide[];
   readonly room: Room;
-  /** The city that is a hole in the map; null where there is none. */
+  /** The crashed single server, if any, which is drawn as a large outage marker. */
   readonly hole: string | null;
 };
 
-/** Everything on the map gets its place here, once for each set of cities, sides and labels. Pure. */
+/**
+ * Computes the projection and the positions of all markers, labels and partition cracks. Pure, so it can be memoised.
+ */
 export function layOut(facts: Facts, { em, mark, ...box }: Scale): Layout {
   const { cities, links, hole } = facts;
   const sides = facts.sides.length <= mostSides ? facts.sides : [];
@@ -65,7 +66,7 @@ export function layOut(facts: Facts, { em, mark, ...box }: Scale): Layout {
       0,
       sides.findIndex((side) => side.cities.includes(id)),
     );
-  // Where every city leads, no hexagon stands out, and forty large ones would have no room.
+  // With many primaries none needs to stand out, and enlarged markers would not fit.
   const isCrowned = cities.filter(({ state }) => state === "primary").length <= 4;
   const marks = cities.map(({ id, lat, lon, state, isNews }) => {
     const scale = isNews === true ? 2 : state === "primary" && !isCrowned ? 1 : markScale[state];
@@ -98,7 +99,7 @@ export function layOut(facts: Facts, { em, mark, ...box }: Scale): Layout {
   const allows = (id: string, name: Frame) => {
     const part = partOf.get(sideOf(id));
     if (part === undefined) return true;
-    // A name moves with its part, and the words of the sides do not.
+    // City labels move with their side, but the side captions stay fixed.
     const { x, y } = part.moved;
     const shown = { left: name.left + x, right: name.right + x, top: name.top + y, bottom: name.bottom + y };
     const isFree = parts.every(({ title }) => !overlap(shown, title, em * 0.5));
@@ -141,7 +142,7 @@ function nameOf({ id, name, label, isNews }: MapCity, em: number): Name {
   return { id, text: label ?? name, size };
 }
 
-/** What the words at the edges leave free; in a rift nothing may slip out of the picture either. */
+/** The area inside the margins, narrowed so that the sides of a partition stay visible when they slide apart. */
 function freeFrame(room: Room, box: Box, em: number, gap: number): Frame {
   return {
     left: room.left * em + slipOf(gap),
@@ -151,7 +152,7 @@ function freeFrame(room: Room, box: Box, em: number, gap: number): Frame {
   };
 }
 
-/** Cities lie to the right of the sides' names and figures; on a picture higher than wide between them. */
+/** Reserves space for the side captions: on the left in landscape, at the top and bottom in portrait. */
 function besideTitles(free: Frame, sides: readonly MapSide[], box: Box, em: number): Frame {
   const widest = Math.max(...sides.map(titleWidth));
   if (widest === 0) return free;

@@ -4,7 +4,7 @@ import { nearestIn, type PlacedName } from "./names";
 import { type MapCity, type MapLink, markReach } from "./parts";
 import { bendOf, type CitySpot } from "./place";
 
-/** A city's mark. Where the map is an instrument it is a button, by pointer, touch and keyboard alike. */
+/** A city's marker. With `onChoose` it is also a button. */
 export function CityMark({
   city,
   spot,
@@ -23,10 +23,10 @@ export function CityMark({
     </g>
   );
   if (onChoose === undefined) return <g transform={at}>{mark}</g>;
-  // A finger needs 44 pixels, whatever the mark has.
+  // Touch targets are at least 44 px wide.
   const reach = Math.max(22, spot.r + 4);
   return (
-    // biome-ignore lint/a11y/useSemanticElements: an HTML button cannot stand inside an SVG drawing.
+    // biome-ignore lint/a11y/useSemanticElements: an HTML button cannot be nested in SVG.
     <g
       transform={at}
       role="button"
@@ -52,7 +52,7 @@ export function CityMark({
   );
 }
 
-/** A thin line from a mark to a name that had to stand apart. */
+/** Leader line from a marker to a label that did not fit beside it. */
 export function NameLine({ name, spot }: { readonly name: PlacedName; readonly spot: CitySpot }) {
   if (!name.isFar) return null;
   const end = nearestIn(name.box, spot);
@@ -65,7 +65,7 @@ export function NameLine({ name, spot }: { readonly name: PlacedName; readonly s
   );
 }
 
-/** A city's name on its ground. */
+/** A city's label, with a halo in the background colour. */
 export function CityName({
   name,
   spot,
@@ -98,12 +98,12 @@ export function CityName({
 
 const round = (value: number) => Math.round(value * 10) / 10;
 
-/** The map in words, for those who do not see it. */
+/** Screen-reader alternative to the map. */
 export function CitiesAloud({ cities }: { readonly cities: readonly MapCity[] }) {
   return (
     <div className="sr-only">
       {cities.map(({ id, name, says }) => (
-        // biome-ignore lint/a11y/useSemanticElements: a fieldset is for controls; this is a thing with a state.
+        // biome-ignore lint/a11y/useSemanticElements: the group describes a site, not a set of form fields.
         <div key={id} role="group" aria-label={name}>
           {says}
         </div>
@@ -117,21 +117,21 @@ type LinkProps = {
   readonly from: CitySpot;
   readonly to: CitySpot;
   readonly em: number;
-  /** Height of the equator in the drawing. */
+  /** The equator's y coordinate. */
   readonly equator: number;
-  /** Class of the stroke of a line between copies. */
+  /** Stroke class for replication links. */
   readonly colour: string;
   readonly says: string;
   readonly onChoose: ((from: string, to: string) => void) | undefined;
 };
 
-/** A line between two cities; where the map is an instrument, a button as wide as a finger. */
+/** A link between two cities. With `onChoose` it is also a button with a wide touch target. */
 export function LinkLine(props: LinkProps) {
   const { from, to, equator, says, onChoose } = props;
   if (onChoose === undefined) return <Line {...props} />;
   const choose = () => onChoose(from.id, to.id);
   return (
-    // biome-ignore lint/a11y/useSemanticElements: an HTML button cannot stand inside an SVG drawing.
+    // biome-ignore lint/a11y/useSemanticElements: an HTML button cannot be nested in SVG.
     <g
       role="button"
       tabIndex={0}
@@ -187,7 +187,7 @@ function arc(from: CitySpot, to: CitySpot, equator: number): string {
   return `M${round(from.x)} ${round(from.y)}Q${round(bend.x)} ${round(bend.y)} ${round(to.x)} ${round(to.y)}`;
 }
 
-/** A straight line that begins and ends a little away from its ends. */
+/** SVG path for a straight line, shortened by `start` and `end`. */
 function straight(from: CitySpot, to: CitySpot, start: number, end: number): string {
   const length = Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
   const at = (part: number) =>
@@ -195,7 +195,7 @@ function straight(from: CitySpot, to: CitySpot, start: number, end: number): str
   return start + end >= length ? "" : `M${at(start / length)}L${at(1 - end / length)}`;
 }
 
-/** Each city lights the land around it; the newest shines most, in rings. */
+/** A glow on the land around each city. The latest to join gets a larger glow and rings. */
 export function Lights({
   id,
   layout,
@@ -238,7 +238,7 @@ export function Lights({
   );
 }
 
-/** The hexagon of a city that held everything and is gone, and how long nobody could write. */
+/** Outage marker for a crashed single server: a large hexagon that shows the downtime. */
 export function HoleMark({
   spot,
   value,

@@ -1,19 +1,20 @@
 import type { Box, CitySpot, Frame, Point } from "./place";
 
-/** A name to be put beside its city's mark; `size` is the height of its letters. */
+/** A city label to be placed; `size` is its font size. */
 export type Name = { readonly id: string; readonly text: string; readonly size: number };
-/** Where a name stands: the left end of its line of writing, in the units of the drawing. */
+/** A label with its bounding box. `isFar` means that it needs a leader line. */
 export type PlacedName = Name & { readonly box: Frame; readonly isFar: boolean };
-/** What else decides where names stand. */
 type Ground = {
-  /** Whether a name may stand there at all: on its own side of a crack, and off other words. */
+  /** Hard constraint, such as staying on the right side of a crack and clear of other text. */
   readonly allows?: (id: string, box: Frame) => boolean;
-  /** Lines that names had better leave free. */
+  /** Soft constraint: lines that labels should not cover. */
   readonly lines?: readonly (readonly Point[])[];
 };
 
 const lineHeight = 1.16;
-/** How far a name is written from its mark, in letter heights. Beyond the first reach a thin line leads to it. */
+/**
+ * Candidate distances from the marker, in multiples of the font size. All tiers after the first need a leader line.
+ */
 const reaches = [
   [0.28, 0.7],
   [1.4, 2.2, 3.2],
@@ -21,10 +22,10 @@ const reaches = [
   [8, 11],
   [15, 20],
 ];
-/** What it costs that a name needs such a line, in letter heights of its length. */
+/** Penalty for a leader line, in the same units as distance. */
 const lineCost = 3;
 const rounds = 12;
-/** Directions from the mark: beside it first, then below and above, then aslant. */
+/** In order of preference: beside the marker, below and above it, then diagonal. */
 const ways: readonly Point[] = [
   { x: 1, y: 0 },
   { x: -1, y: 0 },
@@ -44,7 +45,7 @@ const narrow = /[ijltfrI.,' ]/u;
 const wide = /[mwMWO@%]/u;
 const fullWidth = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}]/u;
 
-/** The width of a text at letter height 1, a little more than the font needs. */
+/** Slightly overestimates the width of `text` at font size 1. */
 export function textWidth(text: string): number {
   let width = 0;
   for (const letter of text) {
@@ -57,8 +58,8 @@ export function textWidth(text: string): number {
 }
 
 /**
- * Writes every name beside its mark so that none touches another name or a mark, whatever the cities are. The
- * largest are written first, then those in the thickest crowd. Where there is no room at all, all become smaller.
+ * Places each label near its marker without overlapping any label or marker. Larger labels go first, then those in
+ * the densest areas. If they do not all fit, it shrinks them and retries.
  */
 export function placeNames(
   names: readonly Name[],
@@ -75,12 +76,12 @@ export function placeNames(
 }
 
 type Place = { readonly name: PlacedName; readonly cost: number };
-/** A name that looks for a place: those open to it within one of the `reaches`, the best first. */
+/** Returns a label's valid positions within one distance tier, cheapest first. */
 type Seeker = (reach: number) => readonly Place[];
 
 /**
- * Squeaky wheel optimisation: the names choose one after the other, and whoever ends up far from its mark chooses
- * earlier in the next round. The best round stands.
+ * Squeaky wheel optimisation: labels are placed greedily, and any that ends up far from its marker goes earlier in
+ * the next round. Returns the best round, or null if they do not fit.
  */
 function tryToPlace(
   names: readonly Name[],
@@ -115,7 +116,7 @@ function tryToPlace(
   return best?.names ?? null;
 }
 
-/** Who has room beside its mark stands there; only then the others look farther. Null where one finds no place. */
+/** Places as many labels as possible in each distance tier before trying the next. Null if any is left over. */
 function inTurn(seekers: readonly Seeker[]): ReadonlyMap<Seeker, Place> | null {
   const places = new Map<Seeker, Place>();
   const taken: Frame[] = [];
@@ -131,7 +132,7 @@ function inTurn(seekers: readonly Seeker[]): ReadonlyMap<Seeker, Place> | null {
   return places.size === seekers.length ? places : null;
 }
 
-/** What a place costs does not depend on other names, so it is worked out once, and only as far out as is asked. */
+/** A position's cost does not depend on other labels, so each tier is computed on demand and cached. */
 function seekerOf(
   name: Name,
   spot: CitySpot,
@@ -172,7 +173,7 @@ function seekerOf(
   };
 }
 
-/** The box of a name that stands `gap` away from its mark in one direction. */
+/** Bounding box of a label placed `gap` away from its marker in the given direction. */
 function boxAt({ width, height }: Box, { x, y, r }: CitySpot, way: Point, gap: number): Frame {
   const middleX = x + way.x * (Math.abs(way.x) === 1 ? r + gap + width / 2 : width / 2);
   const middleY = y + way.y * (Math.abs(way.x) === 1 ? gap + height / 2 : r + gap * 0.6 + height / 2);
@@ -184,7 +185,7 @@ function boxAt({ width, height }: Box, { x, y, r }: CitySpot, way: Point, gap: n
   };
 }
 
-/** How thick the crowd around a mark is. */
+/** Sum of inverse distances to the other markers. */
 function crowdAround({ x, y, r }: CitySpot, spots: readonly CitySpot[]): number {
   return spots.reduce((sum, other) => sum + 1 / (r + Math.hypot(x - other.x, y - other.y)), -1 / r);
 }
@@ -205,7 +206,7 @@ export const overlap = (a: Frame, b: Frame, margin = 0) =>
   a.top < b.bottom + margin &&
   b.top < a.bottom + margin;
 
-/** The point of a box that is nearest to another. */
+/** The point in a box that is closest to the given point. */
 export function nearestIn({ left, right, top, bottom }: Frame, { x, y }: Point): Point {
   return { x: Math.min(Math.max(x, left), right), y: Math.min(Math.max(y, top), bottom) };
 }

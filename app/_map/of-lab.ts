@@ -14,8 +14,8 @@ type MapFacts = {
 };
 
 /**
- * What the map shows of a class's cities and of the pod they work in. Without a pod, in the lobby, everybody is
- * simply there; without a class's cities, in a lab without a lesson, the pod's own sites are the map.
+ * Builds the map's cities, links and sides from a lab snapshot. In the lobby there is no pod, so it shows everyone
+ * connected. Without a lesson `cities` is empty, so it shows just the pod's sites.
  */
 export function mapOf(cities: readonly CityPicture[], pod: PodPicture | null): MapFacts {
   if (pod === null)
@@ -26,9 +26,9 @@ export function mapOf(cities: readonly CityPicture[], pod: PodPicture | null): M
   const sites = pod.sites.filter(({ status }) => status !== "empty");
   const bots = new Set(cities.flatMap(({ site, isBot }) => (isBot ? site : [])));
   const leaders = leadersOf(pod);
-  // Where every city takes writes, that some are still on their way there makes no leaders of the others.
+  // If every site accepts writes, none is labelled as primary, even while some are still starting.
   const isLed = !everySiteWrites(pod.view.cluster.mode);
-  // Whoever can save nothing leads nobody, whatever it still believes.
+  // A site that cannot acknowledge writes is not labelled as primary, even if it believes that it is.
   const silent = pod.sides.flatMap((side) => (side.canWrite ? [] : side.cities));
   const isOut = pod.outage !== null && pod.outage.firstOkMs === null;
   const cutOff = undrawnSides(pod);
@@ -36,7 +36,7 @@ export function mapOf(cities: readonly CityPicture[], pod: PodPicture | null): M
     isLed &&
     !isOut &&
     leaders.includes(site.id) &&
-    // One city alone leads nobody; two that a cut has parted each lead their side.
+    // A single site needs no label, but two partitioned sites can each be the primary of their side.
     (leaders.length < sites.length || pod.sides.length > 0) &&
     !silent.includes(site.id);
   return {
@@ -71,8 +71,8 @@ export function mapOf(cities: readonly CityPicture[], pod: PodPicture | null): M
 }
 
 /**
- * Who leads now: the coordinator's word where there is one, since a city that was cut off may still think that it
- * leads; on each side of a cut whoever does so there.
+ * The current primaries: those of each side during a partition, otherwise the one in the coordinator's view. The
+ * sites' own roles are the last resort, because an isolated site may still believe that it is primary.
  */
 export function leadersOf(pod: PodPicture): readonly string[] {
   const sides = pod.sides;
@@ -88,7 +88,7 @@ function undrawnSides({ sides }: PodPicture): readonly string[] {
   return smaller.flatMap(({ cities }) => cities);
 }
 
-/** A customer whose site is gone goes to the nearest living one that takes writes, once there is one. */
+/** Moves a client whose site is down to the nearest live site that accepts writes, if there is one. */
 function movedOn(customer: CityPicture, { sites, view }: PodPicture): CityPicture {
   const living = sites.filter(isHere);
   if (living.some(({ id }) => id === customer.servedBy)) return customer;
@@ -107,7 +107,7 @@ const botWords = (isBot: boolean) => (isBot ? ", a bot" : "");
 type Placed = { readonly id: string; readonly city: string; readonly lat: number; readonly lon: number };
 const placeOf = ({ id, city, lat, lon }: Placed) => ({ id, name: city, lat, lon });
 
-/** Where one server has everything, the other sites are no members: they hold nothing, and ask it. */
+/** With a single server, the other sites are its clients and not cluster members. */
 function isMember({ id }: SitePicture, { view }: PodPicture): boolean {
   return view.members.includes(id);
 }
@@ -117,7 +117,7 @@ function servedBy(customer: CityPicture, pod: PodPicture): string {
   return server === undefined ? "" : ` of ${server.city}`;
 }
 
-/** One line from each copy to whom it copies from: the one leader of its side. Where all lead there are none. */
+/** One link from each replica to its side's primary. A side without exactly one primary has none. */
 function copyLinks(sites: readonly SitePicture[], leaders: readonly string[], pod: PodPicture): MapLink[] {
   const parted = pod.sides;
   const sides = parted.length > 0 ? parted : [{ cities: sites.map(({ id }) => id), leaders }];

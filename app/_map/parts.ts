@@ -1,19 +1,19 @@
 import type { SiteState } from "../_site/site-state";
 
-/** A city as the map draws it: nothing here knows of labs, pods or lessons. */
+/** A city as the map draws it. The map knows nothing about labs, pods or lessons. */
 export type MapCity = {
   readonly id: string;
   readonly name: string;
   readonly lat: number;
   readonly lon: number;
   readonly state: SiteState;
-  /** Its state in words, for whoever hears the map: "Mumbai, primary, epoch 3". */
+  /** Screen-reader description, such as "Mumbai, primary, epoch 3". */
   readonly says: string;
-  /** What is written at it in place of its name: "London (primary)". */
+  /** Shown instead of the name, such as "London (primary)". */
   readonly label?: string;
-  /** The newest event has the largest label. */
+  /** Enlarges the marker and label of the city involved in the latest event. */
   readonly isNews?: boolean;
-  /** Nobody sits there: its name is slanted. */
+  /** Bots are labelled in italics. */
   readonly isBot?: boolean;
 };
 
@@ -21,25 +21,29 @@ export type MapLink = {
   readonly from: string;
   readonly to: string;
   /**
-   * `copies`: a copy follows its leader. `waits`: that leader is gone. `serves`: a customer and the city that
-   * holds everything. `cut`: somebody cut it.
+   * `copies`: replica to primary.
+   * `waits`: replica to a primary that is down.
+   * `serves`: client to its site.
+   * `cut`: a replication link that has been cut.
    */
   readonly look: "copies" | "waits" | "serves" | "cut";
 };
 
-/** One part of a cut network. */
+/** One side of a network partition. */
 export type MapSide = {
   readonly name: string;
   readonly cities: readonly string[];
-  /** A side that cannot write is dark. */
+  /** A side that cannot write is drawn dark. */
   readonly canWrite: boolean;
-  /** A number worth reading from the last row, and what it counts: 14 "votes", 2 "of the 5 voters". */
+  /** A large number and its unit, such as 14 "votes" or 2 "of the 5 voters". */
   readonly figure?: { readonly value: string; readonly unit: string };
-  /** Room at the left that a page keeps for its own words: at the top for the first side, at the foot for the last. */
+  /**
+   * Space reserved for the page's own text, in label heights: top left for the first side, bottom left for the last.
+   */
   readonly keeps?: { readonly width: number; readonly height: number };
 };
 
-/** Room kept free at each edge of the map, in heights of a city's name: headlines stand there. */
+/** Space left for text at each edge of the map, in label heights (the font size of a city's name). */
 export type Room = {
   readonly top: number;
   readonly right: number;
@@ -47,7 +51,7 @@ export type Room = {
   readonly left: number;
 };
 
-/** A mark's radius against that of a copy; a leader is seen first. */
+/** Marker radius relative to a replica's. */
 export const markScale: Record<SiteState, number> = {
   primary: 1.68,
   replica: 1,
@@ -59,7 +63,7 @@ export const markScale: Record<SiteState, number> = {
   dead: 1,
   empty: 0.8,
 };
-/** How far the drawing of each shape reaches from its middle, in its own units. */
+/** Radius of each marker shape in its own SVG units. */
 export const markReach: Record<SiteState, number> = {
   primary: 13.2,
   replica: 9,
@@ -72,5 +76,5 @@ export const markReach: Record<SiteState, number> = {
   empty: 8.6,
 };
 
-/** More parts than this are no rift any more: the map stays whole, and its cut links say it. */
+/** A partition with more sides than this is drawn on an unbroken map. */
 export const mostSides = 4;

@@ -2,7 +2,7 @@ import { type GeoProjection, geoNaturalEarth1, geoPath } from "d3-geo";
 
 export type Point = { readonly x: number; readonly y: number };
 export type Box = { readonly width: number; readonly height: number };
-/** A rectangle by its edges, in the units of the drawing. */
+/** A rectangle in map coordinates. */
 export type Frame = {
   readonly left: number;
   readonly top: number;
@@ -10,23 +10,23 @@ export type Frame = {
   readonly bottom: number;
 };
 export type MappedCity = { readonly id: string; readonly lat: number; readonly lon: number };
-/** Where a city's mark is drawn, and its radius. */
+/** Position and radius of a city's marker. */
 export type CitySpot = Point & { readonly id: string; readonly r: number };
-/** The same, with the part of a cut network that it belongs to. */
+/** A marker with the index of its side of the partition. */
 export type SideSpot = CitySpot & { readonly side: number };
 
-/** The map never shows less than this part of the way round the world, or it would be no map of the world. */
+/** Limits the zoom, so that the map remains recognisable as a world map. */
 const closest = 1 / 1.9;
 
-/** Without any city the map shows where people live. */
+/** Default extent when there are no cities: the populated latitudes and longitudes. */
 const everywhere: readonly Omit<MappedCity, "id">[] = [
   { lat: 62, lon: -125 },
   { lat: -42, lon: 155 },
 ];
 
 /**
- * The map that shows these places as large as the frame allows. Where that makes it much larger it is turned:
- * Tokyo and Oregon by themselves are neighbours across the Pacific, not ends of the world.
+ * Fits a projection to the cities. The globe is rotated if that allows a much closer zoom: Tokyo and Oregon alone are
+ * shown across the Pacific, not at opposite edges.
  */
 export function projectionFor(cities: readonly MappedCity[], frame: Frame, box: Box): GeoProjection {
   const places = cities.length === 0 ? everywhere : cities;
@@ -50,10 +50,10 @@ export function projectionFor(cities: readonly MappedCity[], frame: Frame, box: 
   return projection;
 }
 
-/** Lessons cut a class, and sides are named, as on the usual map. A turned one must be worth so many degrees. */
+/** Lessons split the class and name sides by the conventional map, so a rotation must save at least this much. */
 const worthTurning = 60;
 
-/** The longitude opposite the date line's gap between the given ones, or opposite a much wider one. */
+/** The central meridian: opposite the widest gap between the longitudes, favouring the gap at the date line. */
 export function middleLongitude(longitudes: readonly number[]): number {
   const sorted = [...longitudes].sort((a, b) => a - b);
   const gaps = sorted.map((after, i) => {
@@ -66,15 +66,15 @@ export function middleLongitude(longitudes: readonly number[]): number {
   return ((middle + 540) % 360) - 180;
 }
 
-/** A mark to be placed; `side` is the part of a cut network it belongs to, the same number for all in a whole one. */
+/** A marker to be placed. Without a partition all markers have the same `side`. */
 type Mark = MappedCity & {
   readonly r: number;
   readonly side: number;
 };
 
 /**
- * Puts each city where it lies, and moves neighbours apart until no marks touch, as little as needed: Mumbai and
- * Pune are 120 km apart; on a map of the world that is one dot. Between two sides `rift` more is left free.
+ * Projects the cities, then nudges overlapping markers apart: Mumbai and Pune, 120 km apart, would otherwise
+ * coincide. Markers on different sides get `rift` extra spacing.
  */
 export function placeMarks(
   places: readonly Mark[],
@@ -90,8 +90,8 @@ export function placeMarks(
 }
 
 /**
- * No crack from left to right passes under one city and over another that lies above it. Two such cities move apart
- * sideways, until a cliff fits between them. `order` names the sides from top to bottom.
+ * Where a city lies below one from a lower side, the crack must make a vertical step between them. Moves such pairs
+ * apart horizontally until the step fits. `order` lists the sides from top to bottom.
  */
 export function withRoomForCliffs(
   spots: readonly SideSpot[],
@@ -105,7 +105,7 @@ export function withRoomForCliffs(
   });
 }
 
-/** Where the spots come to rest within a frame; `push` is one round, and false where it moved none. */
+/** Repeats `push` until it returns false (nothing moved), keeping the markers inside the frame. */
 function settled(
   given: readonly SideSpot[],
   frame: Frame,
@@ -114,7 +114,7 @@ function settled(
   const spots = given.map(({ id, x, y, r, side }) => ({ id, x, y, r, side }));
   for (let round = 0; round < 400; round += 1) {
     const isPushed = push(spots);
-    // One may reach over the edge, where words stand, although it touches nobody.
+    // Always clamp once: a marker may extend into the margin without overlapping another.
     if (!isPushed && round > 0) break;
     for (const spot of spots) {
       spot.x = Math.min(Math.max(spot.x, frame.left + spot.r), frame.right - spot.r);
@@ -126,13 +126,13 @@ function settled(
 
 type Moving = { x: number; y: number; readonly r: number; readonly side: number };
 
-/** One round; false when nothing touched. The larger mark, a leader's, stays nearer to its place. */
+/** One round of overlap removal; returns whether anything moved. Larger markers move less. */
 function pushApart(spots: readonly Moving[], rift: number): boolean {
   let moved = false;
   spots.forEach((a, i) => {
     for (const b of spots.slice(i + 1)) {
       const least = (a.r + b.r) * 1.12 + (a.side === b.side ? 0 : rift);
-      // Marks on the very same spot part by their order, so that the layout is the same every time.
+      // Coincident markers separate in a fixed direction, so that the layout is deterministic.
       const dx = b.x - a.x || 0.01;
       const dy = b.y - a.y || 0.005;
       const apart = Math.hypot(dx, dy);
@@ -149,7 +149,7 @@ function pushApart(spots: readonly Moving[], rift: number): boolean {
   return moved;
 }
 
-/** True where the first city belongs to a side above that of the second, and does not lie above it. */
+/** Whether `upper` belongs to a higher side than `lower` but does not lie above it. */
 export function isReversed(upper: Moving, lower: Moving, order: readonly number[]): boolean {
   return order.indexOf(upper.side) < order.indexOf(lower.side) && upper.y + upper.r > lower.y - lower.r;
 }
@@ -169,14 +169,14 @@ function pushAside(spots: readonly Moving[], order: readonly number[], rift: num
   return moved;
 }
 
-/** Where a line between two cities bends: away from the equator, as the shortest way on a globe does. */
+/** Bézier control point for a link. It curves away from the equator, like a great circle. */
 export function bendOf(from: Point, to: Point, equator: number): Point {
   const y = (from.y + to.y) / 2;
   const bow = Math.abs(to.x - from.x) * 0.06;
   return { x: (from.x + to.x) / 2, y: y < equator ? y - bow : y + bow };
 }
 
-/** Points along such a line, close enough to see which names it would run under. */
+/** Samples a link's curve, for testing it against labels. */
 export function pointsOn(from: Point, to: Point, equator: number): readonly Point[] {
   const bend = bendOf(from, to, equator);
   const steps = Math.max(4, Math.round(Math.hypot(to.x - from.x, to.y - from.y) / 24));

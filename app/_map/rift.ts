@@ -11,46 +11,45 @@ import {
   withRoomForCliffs,
 } from "./place";
 
-/** One side of a rift as it is drawn: between which cracks it lies, and how far it has moved from its place. */
+/** The piece of the map that holds one side of a partition: the cracks above and below it, and its offset. */
 export type Part = {
   readonly side: number;
   readonly over: Crack | undefined;
   readonly under: Crack | undefined;
   readonly moved: Point;
-  /** Stretches of `over` so steep that parting does not open them: they are drawn as a line. */
+  /** Stretches of `over` that are too steep to open when the pieces separate, and so are drawn as a line. */
   readonly narrows: readonly Crack[];
-  /** Where the words of this side stand, the map's own or a page's. */
+  /** Box for the side's caption, or for the text that the page puts there. */
   readonly title: Frame;
-  /** What is drawn of it where it is one city in the middle of the others. */
+  /** Set if the side is a single isolated city. */
   readonly island?: Island;
 };
 
-/** The sheet that a rift is drawn on. */
 type Sheet = {
   readonly box: Box;
-  /** What the words at the edges leave free. */
+  /** The area inside the margins. */
   readonly free: Frame;
   readonly em: number;
   readonly gap: number;
 };
 
-/** The words of a side in heights of a city's name: its own name, its figure, and what is counted. */
+/** Font sizes of a side's caption, in label heights. */
 export const titleScale = { name: 1.9, figure: 5.8, unit: 1.26 } as const;
 export const titleHeight = 7.5;
 
-/** How far the halves part: by a thirtieth of the map's width, and never so little that it is no rift. */
+/** Vertical gap between two pieces, in pixels. */
 export const gapOf = ({ width }: Box) => Math.max(30, width / 30);
-/** They slip sideways as well, so that coasts no longer meet. */
+/** Horizontal offset of each piece, so that the coastlines visibly fail to line up. */
 export const slipOf = (gap: number) => gap * 0.375;
 
-/** What a figure counts, in lines so short that they leave the map its room: "of the", "5 voters". */
+/** Wraps a unit at the space nearest its middle: "of the", "5 voters". */
 export function unitLines(unit: string): readonly string[] {
   const off = (at: number) => Math.abs(at - unit.length / 2);
   const middle = [...unit.matchAll(/ /g)].map(({ index }) => index).sort((a, b) => off(a) - off(b))[0];
   return middle === undefined ? [unit] : [unit.slice(0, middle), unit.slice(middle + 1)];
 }
 
-/** How wide the words of a side are, in heights of a city's name; nothing where it has no figure. */
+/** Width of a side's caption in label heights; 0 if it has no figure. */
 export function titleWidth({ name, figure }: MapSide): number {
   if (figure === undefined) return 0;
   const unit = Math.max(...unitLines(figure.unit).map(textWidth));
@@ -58,7 +57,7 @@ export function titleWidth({ name, figure }: MapSide): number {
   return Math.max(textWidth(name) * titleScale.name, below);
 }
 
-/** Tears the map: every side gets its part, with room for its cities, its large names and its own words. */
+/** Splits the map into one piece per side, each with space for its cities, their labels and its caption. */
 export function tear(
   placed: readonly SideSpot[],
   sides: readonly MapSide[],
@@ -80,7 +79,7 @@ export function tear(
     sunk: gap * (i - (sides.length - 1) / 2 + 0.19),
     title: titleOf(sides[side], i, sides.length, sheet),
   }));
-  // Words stand still while their ground moves away from under them.
+  // Captions stay fixed while their pieces move, so compensate for the offset.
   const words = parts
     .filter(({ title }) => title.right > title.left)
     .map(({ side, sunk, title }) => ({
@@ -89,13 +88,13 @@ export function tear(
       top: title.top - sunk,
       bottom: title.bottom - sunk,
       side,
-      // A page's own words are large, and below them the crack has room for its kinks.
+      // A page's own text is large and needs extra clearance for the zigzag.
       near: sides[side]?.keeps === undefined ? 0.8 : 2,
     }));
   const cracks = cracksBetween([...bodies, ...words], order, box, em);
   const slipsAt = (slip: number, i: number) => (i % 2 === 0 ? -slip : slip);
   const narrowsOver = (i: number, slip: number) => narrowsOf(cracks[i - 1] ?? [], 2 * slipsAt(slip, i), gap);
-  // Halves that slip against a cliff would cover it, and the cities beside it.
+  // Sliding towards a tall step in the crack would hide both the step and the cities beside it.
   const shutsKinksOnly = (way: number) =>
     parts.every((_, i) => narrowsOver(i, way).every((run) => heightOf(run) <= 2 * em));
   const slip = [slipOf(gap), -slipOf(gap)].find(shutsKinksOnly) ?? 0;
@@ -108,7 +107,7 @@ export function tear(
   };
 }
 
-/** The stretches of a crack that stay shut when the part below it sinks and slips by so much. */
+/** The stretches of a crack that stay closed when the piece below moves down by `gap` and sideways by `slip`. */
 function narrowsOf(crack: Crack, slip: number, gap: number): readonly Crack[] {
   const runs: Point[][] = [];
   crack.forEach((to, i) => {
@@ -123,7 +122,7 @@ function narrowsOf(crack: Crack, slip: number, gap: number): readonly Crack[] {
 
 const heightOf = (run: Crack) => Math.max(...run.map(({ y }) => y)) - Math.min(...run.map(({ y }) => y));
 
-/** One city in the middle of the others: no crack from edge to edge, but one round an island. */
+/** The two pieces for a single isolated city: the rest of the map, and the island. */
 export function partsAround(island: Island, alone: number, sides: readonly MapSide[], sheet: Sheet): Part[] {
   const whole = { over: undefined, under: undefined, narrows: [] };
   const rest = 1 - alone;
@@ -135,8 +134,8 @@ export function partsAround(island: Island, alone: number, sides: readonly MapSi
 }
 
 /**
- * A mark, which must stay on its side, and with it the room for its name, which had better: a large name is then sure
- * to find its place. It claims none over or under a city that the crack must pass the other way round (`inTheWay`).
+ * A city's two obstacles: its marker (firm) and the space for its label (preferred). No label space is reserved above
+ * or below a city that the crack must step around (`inTheWay`).
  */
 function bodiesOf(
   { x, y, r, side }: SideSpot,
@@ -162,7 +161,7 @@ function bodiesOf(
   ];
 }
 
-/** Words of the n-th side: what a page keeps at an edge, or the side's name and figure, spread over the height. */
+/** Caption box of the nth side: the space that the page reserves, or a slot spaced evenly down the left edge. */
 function titleOf(side: MapSide | undefined, n: number, count: number, { box, free, em, gap }: Sheet): Frame {
   const keeps = side?.keeps;
   if (keeps !== undefined) {
@@ -178,31 +177,31 @@ function titleOf(side: MapSide | undefined, n: number, count: number, { box, fre
 }
 
 /**
- * A city that is cut off alone mostly lies in the middle of the others, where no crack from edge to edge could reach
- * it without running through them. It becomes an island: its mark, its name and its figure, with the crack all round.
+ * A single isolated city, drawn with the crack around it. Such a city is usually surrounded by others, so an
+ * edge-to-edge crack could not reach it.
  */
 export type Island = {
-  /** The shore of the island, and the outer edge of the crack round it. */
+  /** Inner (`shore`) and outer (`edge`) outlines of the surrounding crack. */
   readonly shore: readonly Point[];
   readonly edge: readonly Point[];
   readonly spot: CitySpot;
   readonly name: PlacedName;
-  /** Where its figure stands. */
+  /** Box for the side's figure. */
   readonly title: Frame;
 };
 
-/** The side that is one city, cut off from several others; null where there is none, or a page needs the edges. */
+/** The side to draw as an island: one city isolated from several others, unless the page reserves space for text. */
 export function aloneIn(sides: readonly MapSide[]): MapSide | null {
   const [alone, ...more] = sides.filter(({ cities }) => cities.length === 1);
   const isPlain = sides.every(({ keeps }) => keeps === undefined);
   return sides.length === 2 && more.length === 0 && isPlain ? (alone ?? null) : null;
 }
 
-/** Its radius with the crack; on a small map it must leave the others their room. */
+/** Includes the crack. Capped so that the other cities still fit on a small map. */
 export const islandReach = ({ figure }: MapSide, em: number, { width }: Box) =>
   Math.min(em * (figure === undefined ? 4.8 : 6), width * 0.13);
 
-/** The kinks of the crack, round a circle of radius 1. */
+/** A jagged outline around the unit circle. */
 const kinks: readonly (readonly [x: number, y: number])[] = [
   ...([
     [-0.08, -1],
@@ -230,7 +229,7 @@ const kinks: readonly (readonly [x: number, y: number])[] = [
   ] as const),
 ];
 
-/** Builds the island in the place that was kept for it: `place` is its middle, `r` the radius of the city's own mark. */
+/** Lays out an island within the circle reserved for it, `place`. `r` is the radius of the city's marker. */
 export function islandOf(
   place: CitySpot,
   side: MapSide,
@@ -243,7 +242,7 @@ export function islandOf(
   const hasFigure = side.figure !== undefined;
   const width = place.r * 1.5;
   const least = em * 0.9;
-  // On a phone there is room for the name alone. A long one had better reach over the shore than be too small to read.
+  // A phone has space only for the city's name. A long name may overflow the island rather than become unreadable.
   const isCramped = textWidth(label) * least > place.r * 2 && label.includes(side.name);
   const text = isCramped ? side.name : label;
   const height = Math.min(size, Math.max(least, width / textWidth(text)));

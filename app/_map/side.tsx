@@ -4,7 +4,7 @@ import type { MapSide } from "./parts";
 import type { Box, Frame } from "./place";
 import { type Part, titleHeight, titleScale, unitLines } from "./rift";
 
-/** What a side is drawn with: its sea, land and cliff, the lines between its cities, and the halo of their names. */
+/** CSS classes for one side. `cliff` is the piece's exposed lower edge; `halo` is the outline behind labels. */
 export type Ground = {
   readonly sea: string;
   readonly land: string;
@@ -45,13 +45,13 @@ const grounds: readonly Ground[] = [
   },
 ];
 
-/** The ground of the n-th side; where nobody can write the sea is as dark as the night. */
+/** The nth side's palette. A side that cannot write gets a dark sea. */
 export function groundOf(n: number, canWrite: boolean): Ground {
   const ground = grounds[n % grounds.length] ?? ice;
   return canWrite ? ground : { ...ground, sea: "fill-canvas", halo: "stroke-canvas" };
 }
 
-/** The outline of one part of a torn map, reaching beyond the picture where no crack bounds it. */
+/** SVG path of a piece. It extends past the viewport wherever no crack bounds it. */
 export function outlineOf({ over, under, island }: Part, box: Box): string {
   if (island !== undefined) return closed(island.shore);
   const far = box.width + box.height;
@@ -68,7 +68,7 @@ export const pathOf = (line: Crack) =>
   `M${line.map(({ x, y }) => `${Math.round(x)} ${Math.round(y)}`).join("L")}`;
 export const closed = (line: Crack) => `${pathOf(line)}Z`;
 
-/** The name of a side and its number, as large as its part of the map has room for. */
+/** A side's name and figure, scaled to fit `frame`. */
 export function SideTitle({ side, frame }: { readonly side: MapSide; readonly frame: Frame }) {
   const { figure } = side;
   if (figure === undefined) return null;
@@ -85,7 +85,7 @@ export function SideTitle({ side, frame }: { readonly side: MapSide; readonly fr
   );
 }
 
-/** The number of a side that is an island, in the middle of its place. */
+/** An island's figure, centred in `frame`. */
 export function IslandFigure({ side: { figure }, frame }: { readonly side: MapSide; readonly frame: Frame }) {
   if (figure === undefined) return null;
   const unit = 0.32;
@@ -99,14 +99,14 @@ export function IslandFigure({ side: { figure }, frame }: { readonly side: MapSi
   );
 }
 
-/** The height of a digit, and what is left free after it, in heights of its type. */
+/** Digit height and the gap before the unit, as fractions of the font size. */
 const capital = 0.74;
 const between = 0.1;
 
 type Count = NonNullable<MapSide["figure"]>;
 const unitWidth = ({ unit }: Count) => Math.max(...unitLines(unit).map(textWidth));
 
-/** A number, and beside its foot what it counts, smaller by `unit`. */
+/** A number followed by its unit. The `unit` prop is the unit's relative font size. */
 function Figure({
   figure,
   size,

@@ -37,33 +37,33 @@ type Hole = { readonly city: string; readonly value: string; readonly unit: stri
 type MapProps = {
   readonly cities: readonly MapCity[];
   readonly links: readonly MapLink[];
-  /** The parts of a cut network; with two or more the world is torn between them. */
+  /** The sides of a network partition. With two or more, the map splits along a rift. */
   readonly sides?: readonly MapSide[];
-  /** What is kept free for words at the edges. */
+  /** Margins for text at the edges. */
   readonly room?: Room;
-  /** Radius of a copy's mark in heights of a city's name: small on a wall, large where it is touched. */
+  /** Radius of a replica's marker in label heights: small on the projector, larger where it is a touch target. */
   readonly mark?: number;
-  /** Words over the upper and the lower edge, in the colour that the ground under them asks for. */
+  /** Overlays at the top and bottom, coloured to contrast with the side beneath them. */
   readonly head?: ReactNode;
   readonly foot?: ReactNode;
   /** Whether each city lights the land around it. */
   readonly isLit?: boolean;
-  /** The one city that held everything, gone: a hole in the map, with what is counted in it. */
+  /** Replaces a crashed single server with a large outage marker. */
   readonly hole?: Hole;
   readonly chosen?: string | null;
   readonly onChoose?: (city: string) => void;
   readonly onChooseLink?: (from: string, to: string) => void;
-  /** A line drawn through the room, and what is told of every change to it; whoever shows the map keeps it. */
+  /** The partition line being drawn. It is controlled: the parent stores it and updates it from `onCut`. */
   readonly cut?: CutLine | null;
   readonly onCut?: (cut: CutLine | null) => void;
-  /** What can be done to the chosen city or link, beside it. */
+  /** Pop-up for the selected city or link. */
   readonly card?: Card | null;
 };
 
 /**
- * The room as a map of the world, drawn from plain facts. City names are as large as the text around the map, and
- * everything else follows from that and from the size of its frame. Without `onChoose` it is a picture, and who
- * shows it says the same in words beside it.
+ * World map of a cluster's sites, links and partitions. City labels use the inherited font size, and all other sizes
+ * derive from that and the container. Without `onChoose` the map is hidden from screen readers, so the caller must
+ * provide a text alternative.
  */
 export function WorldMap(props: MapProps) {
   const frame = useRef<HTMLDivElement>(null);
@@ -84,14 +84,14 @@ export function WorldMap(props: MapProps) {
 function Drawing(props: MapProps & Size) {
   const { cities, links, sides = [], room = snug, mark = 0.52, width, height, em, head, foot } = props;
   const id = useId();
-  // Cities do not move: the layout is made once for each set of them, not for each picture or each vote.
+  // Layout is expensive, so memoise it by value and not per snapshot or vote.
   const hole = props.hole?.city ?? null;
   const facts = JSON.stringify({ cities, links, sides: sides.map(withoutCount), room, hole });
   const layout = useMemo(() => {
     const known = JSON.parse(facts) as Facts;
     return layOut(known, { width, height, em, mark });
   }, [facts, width, height, em, mark]);
-  // Words at the edges never stand on an island.
+  // The overlays never lie on an island.
   const grounds = layout.parts.filter(({ island }) => island === undefined);
   const [first, last] = [grounds[0], grounds.at(-1)];
   const lights = (part: Part | undefined) =>
@@ -101,7 +101,7 @@ function Drawing(props: MapProps & Size) {
   const isTool = props.onCut !== undefined;
   return (
     <>
-      {/* biome-ignore lint/a11y/useSemanticElements: a drawing whose cities are its buttons, not a set of fields. */}
+      {/* biome-ignore lint/a11y/useSemanticElements: an SVG with buttons, not a set of form fields. */}
       <svg
         viewBox={`0 0 ${width} ${height}`}
         role="group"
@@ -147,7 +147,7 @@ function Drawing(props: MapProps & Size) {
   );
 }
 
-/** A side as its place on the map depends on it, whatever else a page knows of it: all digits are equally wide. */
+/** Reduces a side to what affects layout. Digits are equally wide, so they are all replaced by zeros. */
 function withoutCount({ name, cities, canWrite, keeps, figure }: MapSide): MapSide {
   const places = { name, cities, canWrite, ...(keeps && { keeps }) };
   return figure === undefined
@@ -155,7 +155,7 @@ function withoutCount({ name, cities, canWrite, keeps, figure }: MapSide): MapSi
     : { ...places, figure: { ...figure, value: figure.value.replace(/\d/g, "0") } };
 }
 
-/** The land of a whole world, tinted on both sides of a line that is about to cut it. */
+/** The unpartitioned land, tinted on either side of a partition line while one is being drawn. */
 function WholeLand({ id, cut, ...box }: Box & { readonly id: string; readonly cut: CutLine | null }) {
   if (cut === null) return <use href={`#${id}land`} className={wholeGround.land} />;
   return halvesOf(cut, box).map((outline, i) => {
@@ -175,12 +175,12 @@ function WholeLand({ id, cut, ...box }: Box & { readonly id: string; readonly cu
 
 type Drawn = MapProps & Box & { readonly em: number; readonly layout: Layout };
 
-/** One part of a torn world, moved away from the next; its lower edge shows the cliff. */
+/** One side of a partitioned map, offset from its neighbours, with a cliff along its lower edge. */
 function TornPart(props: Drawn & { readonly part: Part; readonly n: number; readonly id: string }) {
   const { part, n, id, layout, sides = [], width, height } = props;
   const side = sides[part.side];
   if (side === undefined) return null;
-  // By the side and not by the place: the phones of a side have its tint too.
+  // Chosen by side index and not by position, to match the tint on that side's phones.
   const ground = groundOf(part.side, side.canWrite);
   const outline = outlineOf(part, { width, height });
   const { x, y } = part.moved;
@@ -217,7 +217,7 @@ function TornPart(props: Drawn & { readonly part: Part; readonly n: number; read
   );
 }
 
-/** The cities of one part, or all where `ids` is null: lines first, then marks, then names. */
+/** Draws the links, markers and labels of the cities in `ids`, or of all cities if it is null. */
 function Cities({
   cities,
   links,
@@ -233,7 +233,7 @@ function Cities({
 }: Drawn & {
   readonly ids: readonly string[] | null;
   readonly ground: Ground;
-  /** The outline of the part: where the way between two of its cities leads over another part, it is not drawn. */
+  /** Clip path of the piece, which hides a link where it passes over another side. */
   readonly within?: string;
 }) {
   const isHere = (id: string) => ids === null || ids.includes(id);
@@ -248,7 +248,7 @@ function Cities({
       <g clipPath={within}>
         {links.map(({ from, to, look }) => {
           const [a, b] = [layout.spots.get(from), layout.spots.get(to)];
-          // Lines never cross a rift.
+          // Links between sides are not drawn.
           if (a === undefined || b === undefined || !isHere(from) || !isHere(to)) return null;
           return (
             <LinkLine
@@ -283,15 +283,15 @@ function Cities({
   );
 }
 
-/** Something that belongs to a city, or to the link between two: it stands beside them and covers neither. */
+/** A pop-up anchored to one city or to the two ends of a link. */
 type Card = { readonly at: readonly string[]; readonly content: ReactNode };
 
 const cardWidth = 276;
 const edge = 8;
 
 /**
- * Puts a card below its cities where they lie in the upper half of the map, and above them in the lower. On a
- * phone, where there is no room beside anything, it lies at the foot of the window.
+ * Positions a card below cities in the map's upper half and above those in the lower half. On a phone it is pinned to
+ * the bottom of the window.
  */
 function Beside({
   card,
@@ -308,7 +308,7 @@ function Beside({
   const middle = (of: (spot: (typeof spots)[number]) => number) =>
     spots.reduce((sum, spot) => sum + of(spot), 0) / spots.length;
   const [x, y] = [middle((spot) => spot.x), middle((spot) => spot.y)];
-  // The parts of a torn map have moved a little, and the card keeps clear of either place.
+  // Allow for the offset of the pieces during a partition.
   const away = 18 + middle(({ r }) => r) + Math.max(0, ...moved.map((by) => Math.abs(by.y)));
   const width = cardWidth * box.zoom;
   const left = Math.min(Math.max(edge, x - width / 2), Math.max(edge, box.width - width - edge));
@@ -323,7 +323,7 @@ function Beside({
   );
 }
 
-/** The line by keyboard: arrows lay it across the map, move and tilt it. It shows when it has the focus. */
+/** Keyboard control for the partition line, visible when focused. Arrow keys create, move and tilt the line. */
 function CutHandle({
   cut,
   onKeyDown,
@@ -350,10 +350,10 @@ function CutHandle({
   );
 }
 
-/** The halves close in 700 ms and rest for 400 ms before anything else is shown. */
+/** A 700 ms closing animation plus a 400 ms pause. */
 const closingMs = 1100;
 
-/** Keeps a torn map on the wall while it closes after a heal. */
+/** After a heal, keeps returning the last partitioned props until the closing animation ends. */
 function useClosing<Props extends { readonly sides?: readonly MapSide[] }>(
   props: Props,
 ): { readonly shown: Props; readonly isClosing: boolean } {
@@ -363,7 +363,7 @@ function useClosing<Props extends { readonly sides?: readonly MapSide[] }>(
   useEffect(() => {
     if (isTorn) torn.current = props;
   });
-  // Before the next paint, or the whole world would be seen for a moment.
+  // Must run before paint, or the healed map would flash for a frame.
   useLayoutEffect(() => {
     if (isTorn || torn.current === null) return;
     if (matchMedia("(prefers-reduced-motion: reduce)").matches) return;
