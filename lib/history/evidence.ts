@@ -2,10 +2,7 @@ import type { Cluster } from "../protocol/cluster";
 import type { FinalState } from "../protocol/final-state";
 import type { TraceEvent } from "../protocol/trace";
 
-/**
- * One site at the end of the evidence. `versions` names the write behind each key that is there, `beside`
- * all the writes behind one that holds several values side by side.
- */
+/** A site's final state. `versions` gives the write behind each key, and `beside` those behind its siblings. */
 export type SiteAtEnd = {
   readonly site: string;
   readonly state: FinalState;
@@ -13,7 +10,7 @@ export type SiteAtEnd = {
   readonly beside?: Readonly<Record<string, readonly string[]>> | undefined;
 };
 
-/** What a report is a pure function of, the same live, in a replay and in the simulator. */
+/** The input of a report: identical in form for live runs, replays and simulations. */
 export type RunEvidence = {
   readonly scenario: string;
   readonly seed: number;
@@ -24,15 +21,15 @@ export type RunEvidence = {
   /** When traffic stopped and everything was healed; absent while the run goes on. */
   readonly endedMs?: number;
   readonly events: readonly TraceEvent[];
-  /** In pod order. The history that counts is that of `authority`. */
+  /** In pod order. The data of `authority` is authoritative. */
   readonly sites: readonly SiteAtEnd[];
-  /** The primary, or any site where all of them are one; null when nobody is left to ask. */
+  /** The primary, or any site if all accept writes. Null if no site is available. */
   readonly authority: string | null;
   /** True while the run goes on: incidents may still change. */
   readonly isProvisional: boolean;
 };
 
-/** The keys that hold several values side by side, and the writes behind each. */
+/** The ids of the sibling writes, for each key that has siblings. */
 export function besideOf(
   keys: Readonly<Record<string, { readonly beside?: readonly string[] }>>,
 ): Record<string, string[]> {

@@ -1,16 +1,16 @@
 import { limits } from "../protocol/limits";
 import type { TraceEvent } from "../protocol/trace";
 
-/** One node's events, and how many of them have their place. */
+/** One node's events, and how many of them have been emitted. */
 type Account = { readonly events: TraceEvent[]; placed: number };
 
 /** The sites of a pod, its coordinator and its edge. */
 const nodesMost = limits.sitesPerPod + 2;
 
 /**
- * A trace in the order in which things happened. A live one is kept as it arrived: the server's own events at once,
- * those of each tab up to a second later. Clocks are only estimated, so time alone does not decide: each node's own
- * order stays, and nothing comes before what it names as its cause. A simulated trace stays as it is.
+ * Sorts a trace causally. Live traces are stored in arrival order, with tabs up to a second behind the server.
+ * Timestamps are estimates, so the sort also preserves each node's order and puts causes before effects. A simulated
+ * trace is unchanged.
  */
 export function inCausalOrder(told: readonly TraceEvent[]): TraceEvent[] {
   const causeOf = causesIn(told);
@@ -27,7 +27,7 @@ export function inCausalOrder(told: readonly TraceEvent[]): TraceEvent[] {
   function placeUpTo(last: TraceEvent | undefined): void {
     const account = accounts.get(last?.site ?? "");
     if (last === undefined || account === undefined) return;
-    // Causes in a circle, or through more nodes than a pod has, are somebody's invention.
+    // Only a malformed trace has a causal cycle, or a chain through more nodes than a pod has.
     if (waiting.has(account) || waiting.size === nodesMost) return;
     waiting.add(account);
     while (!placed.has(last)) {
@@ -39,14 +39,14 @@ export function inCausalOrder(told: readonly TraceEvent[]): TraceEvent[] {
     waiting.delete(account);
   }
 
-  // By the latest moment that each may have had, so that a view comes before what a site did about it.
+  // Sort by latest possible time, so that a view precedes the sites' reactions to it.
   for (const event of told.toSorted((a, b) => a.atMs + a.errMs - (b.atMs + b.errMs))) placeUpTo(event);
   return [...placed];
 }
 
 /**
- * A message is sent before it is received, a write accepted before it is applied or shown, and the edge asks before a
- * site is asked. Vector clocks alone would not do: the edge is in none, and a busy site records no messages.
+ * Maps an event to its cause: send before receive, append before apply or read, and the edge's invocation before the
+ * site's. Vector clocks are not enough: they omit the edge, and a busy site records no messages.
  */
 function causesIn(events: readonly TraceEvent[]): (event: TraceEvent) => TraceEvent | undefined {
   const accepted = new Map<string, TraceEvent>();

@@ -43,7 +43,7 @@ function operation(call: EventOf<"invoke">, end: Completion | undefined): Report
   };
 }
 
-/** An operation as a trace tells it: a lone argument is kept bare there. Null for what no operation is. */
+/** Rebuilds an operation from its trace form, which stores a single argument unwrapped. Null if invalid. */
 export function recordedOperation(said: {
   readonly f: string;
   readonly key: string;
@@ -61,18 +61,18 @@ function argsOf(f: string, arg: Json): object {
   return typeof arg === "object" && arg !== null ? arg : {};
 }
 
-/** An operation that has ended, as its own client saw it. */
+/** A completed operation, as its client saw it. */
 export type Ended = { readonly call: EventOf<"invoke">; readonly end: Completion };
 
-/** Follows operations from call to end. */
+/** Pairs invocations with completions. */
 type ClientOps = {
-  /** Returns the operation that the event ends, once. */
+  /** Returns the operation that the event completes, at most once. */
   readonly add: (event: TraceEvent) => Ended | null;
-  /** Calls without an end. */
+  /** Pending invocations. */
   readonly open: () => Iterable<EventOf<"invoke">>;
 };
 
-/** Operations remembered; a client gives up long before so many have come after its own. */
+/** A client times out long before this many later calls are made. */
 const callsKept = 20_000;
 
 /**

@@ -2,7 +2,7 @@ import type { Json } from "../kernel/json";
 import type { ErrorCode } from "../protocol/error-code";
 import type { TraceBody, TraceEvent } from "../protocol/trace";
 
-/** Refusals that are the operation's own doing: the cluster did answer, so it was available. */
+/** Errors caused by the request itself. The cluster responded, so it counts as available. */
 const answers: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   "CAS_MISMATCH",
   "WRONG_TYPE",
@@ -13,7 +13,7 @@ const answers: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   "UNSUPPORTED",
 ]);
 
-/** True when the client was served: with a result, or with a refusal that only it is to blame for. */
+/** True for a success or an application error. */
 export function isServed(status: "ok" | "fail" | "unknown", error: ErrorCode | null): boolean {
   return status === "ok" || (status === "fail" && error !== null && answers.has(error));
 }
@@ -45,7 +45,7 @@ export function siteOf(fields: Json): string | null {
   return typeof site === "string" ? site : null;
 }
 
-/** True for the fault that takes a site's data with it. */
+/** True for a crash that also destroys the site's disk. */
 export function isDiskLoss({ verb, fields }: EventOf<"fault">): boolean {
   return (
     verb === "crash" &&

@@ -26,45 +26,42 @@ import { createMeetings, type Meeting } from "./writes/meetings";
 import { isLoss } from "./writes/standing";
 import { createWinners } from "./writes/winners";
 
-/** Everything that is known of a pod from its trace, kept as the trace grows: live, in a replay and in the simulator. */
+/** Incremental analysis of a pod's trace, shared by live runs, replays and the simulator. */
 export type PodWatch = {
   readonly add: (event: TraceEvent) => void;
   readonly figures: () => PodFigures;
-  /** Those of the figures that are only counted, and so cost nothing. */
+  /** The subset of metrics that are plain counters, and so cheap to read. */
   readonly tally: Tally["read"];
   readonly hasCaughtUp: Judge["hasCaughtUp"];
   /** The last few conflicts between writers, newest first. */
   readonly conflicts: (count: number) => readonly Meeting[];
   readonly outage: (nowMs: number) => Outage | null;
   readonly lastSavedMs: () => number | null;
-  /** Null while the network is whole. */
+  /** The current partition, if any. */
   readonly cut: () => Cut | null;
   readonly absences: Absences["all"];
-  /** What each site says that it is, whether the coordinator hears it or not. */
+  /** Each site's self-reported role, even if the coordinator cannot reach it. */
   readonly roles: () => ReadonlyMap<string, Role>;
-  /** Saved writes that are gone, with the reason of each. */
+  /** Lost acknowledged writes, each with its reason. */
   readonly losses: (nowMs: number) => readonly CityLoss[];
-  /** Reads that lacked what had been saved before, and changes of leader: the first of each. */
+  /** A bounded list of stale reads, oldest first. */
   readonly oldReads: () => readonly StaleRead[];
   readonly newLeaders: () => readonly NewLeader[];
-  /** Writes saved so far, by the city that made them. */
+  /** Acknowledged writes per originating city. */
   readonly savedBy: () => CityCounts;
-  /** The same without the writes of the world's clients. */
+  /** The same, excluding background traffic. */
   readonly savedByStudents: () => CityCounts;
-  /** Operations whose clients have no answer. */
+  /** Pending operations. */
   readonly unanswered: () => readonly EventOf<"invoke">[];
-  /** A checkpoint of the figures: with it, the events before can be dropped from the trace. */
+  /** A checkpoint of the metrics, which allows earlier events to be dropped from the trace. */
   readonly counted: (nowMs: number) => Counted;
-  /** What the act that the pod was made for has come to. */
+  /** The results of the pod's act so far. */
   readonly act: (nowMs: number) => ActFigures;
   /** Write availability in each of `steps` equal intervals up to now. Every availability strip draws this. */
   readonly served: (steps: number, nowMs: number) => readonly number[];
 };
 
-/**
- * Starts before the first event of a pod. `cities` are its sites, in pod order. A reset empties the pod, so that
- * everything is counted anew from there.
- */
+/** `cities` are the pod's sites, in pod order. A reset restarts all counts. */
 export function createPodWatch(cities: readonly City[]): PodWatch {
   const roles = new Map<string, Role>();
   const reigns = createReigns();
@@ -101,10 +98,10 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
   };
 }
 
-/** Events on which no figure depends: three quarters of a trace. They only tell how far a site's account has come. */
+/** About three quarters of a trace. No metric uses these, except to see how far a site has reported. */
 export const plumbing: ReadonlySet<TraceKind> = new Set(["send", "recv", "drop", "duplicate", "persist"]);
 
-/** Everything from one reset to the next. */
+/** Analyses the events between two resets. */
 function watchRun(
   cities: readonly City[],
   roles: Map<string, Role>,
@@ -146,7 +143,7 @@ function watchRun(
   /** When each site's disk was last lost. */
   const burntMs = new Map<string, number>();
   const knownAt = createRecent<string, number>(writesKept);
-  /** Losses of which the trace may no longer tell: the latest of them. */
+  /** Recent losses from a checkpoint, which may predate the retained trace. */
   let recalled: readonly CityLoss[] = [];
   let merging = { rule: "", isByUpdates: false };
 
@@ -172,10 +169,7 @@ function watchRun(
     students.saved(id, by);
   }
 
-  /**
-   * Goes on from a checkpoint of the figures. In a run under way this changes nothing; after a restart the events
-   * before it may be gone.
-   */
+  /** Restores a checkpoint. Has an effect only after a restart, when earlier events may be missing. */
   function goOnFrom(counted: Counted): void {
     const { figures, outage, wait, losses: gone = [] } = counted;
     tally.goOnFrom(figures);

@@ -1,22 +1,22 @@
 import { must } from "../kernel/assert";
 
-/** A map that keeps the `limit` entries set last; `forget` is told of each one that leaves. */
+/** A bounded map that evicts the least recently set entry. */
 export type Recent<Key, Value> = {
   readonly get: (key: Key) => Value | undefined;
   readonly set: (key: Key, value: Value) => void;
-  /** Removes an entry without a call of `forget`. */
+  /** Removes an entry without calling the eviction callback. */
   readonly forget: (key: Key) => void;
-  /** All that are kept, oldest first. */
+  /** Oldest first. */
   readonly entries: ReadonlyMap<Key, Value>;
 };
 
-/** Creates an empty one. */
+/** `forget` is called with each evicted value. */
 export function createRecent<Key, Value>(
   limit: number,
   forget: (value: Value) => void = () => {},
 ): Recent<Key, Value> {
   const entries = new Map<Key, Value>();
-  /** Kept while entries leave one after the other: a new one steps over the holes of all that left, 13 µs of 20,000. */
+  /** Reused across consecutive evictions: a new iterator must skip all deleted slots (13 µs at 20,000 entries). */
   let oldest: Iterator<[Key, Value], undefined> | null = null;
   return {
     get: (key) => entries.get(key),
@@ -24,7 +24,7 @@ export function createRecent<Key, Value>(
       entries.delete(key);
       entries.set(key, value);
       if (entries.size <= limit) {
-        // One that rests would hold on to every table that the map has outgrown.
+        // An idle iterator would retain every hash table that the map has outgrown.
         oldest = null;
         return;
       }

@@ -27,8 +27,8 @@ import { balance, conflictsOf } from "./writes/ledger";
 import { keysAsTheyStand, keysOf, sitesShowing } from "./writes/standing";
 
 /**
- * Everything of a report but the expectations and the replay (`replayOf`, which a sweep does without). `checks`: the properties to
- * hold the run against; a sweep over many seeds asks for few or none.
+ * Builds a run's report, without the expectations and the merge replay (`replayOf`). `checks` selects the consistency
+ * checks; a sweep over many seeds runs few or none.
  */
 export function reportOf(
   run: RunEvidence,
@@ -104,8 +104,8 @@ function rolesOf(events: readonly TraceEvent[]): readonly RoleChange[] {
 }
 
 /**
- * From the last repair until every write made before it had reached its last site and every write
- * that had to go was gone. Null where nothing was ever repaired, or the sites differ in the end.
+ * Time from the last repair until all earlier writes were fully replicated or discarded. Null if there was no repair,
+ * or the sites never converged.
  */
 export function convergeMs(events: readonly TraceEvent[], areEqual: boolean): number | null {
   const repair = events.findLast((event) => event.kind === "fault" && effectOf(event.verb) === "repairs");
@@ -122,7 +122,7 @@ export function convergeMs(events: readonly TraceEvent[], areEqual: boolean): nu
   return lastMs - repair.atMs;
 }
 
-/** For every write and every other site that took it in: how much later than at its author; by two clocks, never earlier. */
+/** The append-to-apply delay of each write at each replica. Clamped at 0, because two clocks are involved. */
 function replicationLags(events: readonly TraceEvent[]): readonly number[] {
   const acceptedMs = new Map<string, number>();
   const lags: number[] = [];
@@ -136,7 +136,7 @@ function replicationLags(events: readonly TraceEvent[]): readonly number[] {
   return lags;
 }
 
-/** What was handed to the network. */
+/** Total messages and bytes sent. */
 function trafficOf(events: readonly TraceEvent[]): {
   readonly messages: number;
   readonly bytes: number;
@@ -158,7 +158,7 @@ type Availability = {
   readonly nines: number | null;
 };
 
-/** Measures availability by request: `ok` over everything that was asked. */
+/** Request-based availability: served requests divided by all requests. */
 export function availabilityOf(ops: readonly ReportOp[]): Availability {
   const served = (some: readonly ReportOp[]) => some.filter((op) => isServed(op.status, op.error)).length;
   const share = (some: readonly ReportOp[]) => (some.length === 0 ? null : served(some) / some.length);
@@ -170,8 +170,8 @@ export function availabilityOf(ops: readonly ReportOp[]): Availability {
 }
 
 /**
- * −log₁₀ of the unserved share, to two decimals. n requests support no claim beyond 1 − 3/n (the rule
- * of three, at 95 %), so a short perfect run does not boast.
+ * −log₁₀ of the unserved share, to two decimals. Capped for short runs, because n requests support no claim beyond 1
+ * − 3/n (the rule of three, at 95% confidence).
  */
 export function ninesOf(served: number, asked: number): number | null {
   if (asked === 0) return null;
@@ -193,10 +193,7 @@ function minusLog10(share: number): number {
   return digits / 100;
 }
 
-/**
- * The longest time in which nobody had a write saved, and that of the people who were worst off, up to `untilMs`:
- * the same figures as `pod-watch.ts` has while a run goes on.
- */
+/** The longest write outage up to `untilMs`, for the cluster and for the worst-hit city. Matches `PodWatch`. */
 function downtimeOf(
   events: readonly TraceEvent[],
   sites: readonly SiteId[],

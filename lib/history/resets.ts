@@ -2,8 +2,8 @@ import type { TraceEvent } from "../protocol/trace";
 import type { EventOf } from "./outcomes";
 
 /**
- * A key from before the operator emptied the pod is another register than the key of that name afterwards: a read that
- * finds nothing then has missed nothing. Gives the earlier ones names of their own; without a reset, the same events.
+ * Renames the keys used before each reset, so that checkers treat them as separate registers and an empty read
+ * afterwards is not stale. Returns the same array if there was no reset.
  */
 export function withKeysApart(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const resets = resetsIn(events);
@@ -13,7 +13,7 @@ export function withKeysApart(events: readonly TraceEvent[]): readonly TraceEven
   for (const event of events) {
     if (event.kind === "invoke" && !after.has(event.id))
       after.set(event.id, resets.filter(({ atMs }) => atMs <= event.atMs).length);
-    // The epoch knows better than the time: a site that is cut off goes on with the old data.
+    // The epoch is more reliable than the time, because a partitioned site keeps using the old data.
     else if (event.kind === "ok" || event.kind === "append")
       after.set(opOf(event), resets.filter(({ epoch }) => epoch <= event.epoch).length);
   }
@@ -26,7 +26,7 @@ export function withKeysApart(events: readonly TraceEvent[]): readonly TraceEven
 
 const opOf = (event: Extract<TraceEvent, { key: string }>) => ("id" in event ? event.id : event.op);
 
-/** The views with which a pod began anew, empty. Each follows its order, once the sites have paused their writes. */
+/** The views at which resets took effect. Each follows its command, once the sites have paused writes. */
 export function resetsIn(events: readonly TraceEvent[]): readonly EventOf<"view">[] {
   const resets: EventOf<"view">[] = [];
   let isOrdered = false;

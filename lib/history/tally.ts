@@ -4,15 +4,14 @@ import { createClientCompletions } from "./operations";
 import { createFailoverWatch } from "./outages/failovers";
 import { isRead, isServed } from "./outcomes";
 
-/** How operations ended, each counted once, and how often somebody else came to lead. */
+/** Counts operation outcomes (once each) and failovers. */
 export type Tally = {
   readonly add: (event: TraceEvent) => void;
   readonly read: () => Omit<PodFigures, "lostWrites" | "silentConflicts">;
-  /** Goes on from a checkpoint of the figures. */
+  /** Restores a checkpoint. */
   readonly goOnFrom: (figures: PodFigures) => void;
 };
 
-/** Starts before the first event. */
 export function createTally(): Tally {
   const completionIn = createClientCompletions();
   const failovers = createFailoverWatch();

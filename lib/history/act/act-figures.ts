@@ -21,16 +21,16 @@ import type { Steps } from "./phases";
 import { type Service, shareOf } from "./service";
 import type { VotesUnderLww } from "./votes";
 
-/** What an act has come to so far. */
+/** The results of an act so far. */
 export type ActFigures = {
-  /** Everything but which answer was true: that is the lesson's to say, from the measures. */
+  /** Omits the correct answer to the prediction, which the lesson derives from `measures`. */
   readonly result: Omit<ActResult, "truth">;
   readonly measures: Measures;
-  /** Things that people took out of what they share while they were apart. */
+  /** Elements that clients deliberately removed from the shared set. */
   readonly takenOut: readonly string[];
 };
 
-/** Everything that was followed while the act ran. */
+/** Everything tracked during the act. */
 type ActEvidence = {
   /** The sites of its pod, in pod order. */
   readonly cities: readonly City[];
@@ -43,24 +43,23 @@ type ActEvidence = {
   readonly staleReads: StaleReads;
   readonly unreported: UnreportedWrites;
   readonly saved: ReadonlyMap<string, Saved>;
-  /** How many saved writes of each city are gone. */
+  /** Lost acknowledged writes per city. */
   readonly lostBy: CityCounts;
   readonly lostByStudents: CityCounts;
   readonly savedByStudents: CityCounts;
   readonly failover: TimedFailover | null;
-  /** Saved writes that are gone, with the reason of each. */
   readonly losses: readonly CityLoss[];
-  /** The longest time without a saved write. */
+  /** The longest period without an acknowledged write. */
   readonly outage: Outage | null;
-  /** The longest time in which the people of one city had none saved. */
+  /** The longest such period for the clients of a single city. */
   readonly wait: Wait | null;
-  /** Which rule decides between concurrent writes. */
+  /** The merge rule. */
   readonly rule: string;
   readonly isByUpdates: boolean;
   readonly winnerOver: WinnerOver;
 };
 
-/** The result of an act as things stand; provisional until the act is over. */
+/** Computes an act's result, which is provisional until the act ends. */
 export function actFiguresOf(evidence: ActEvidence, nowMs: number): ActFigures {
   const { cities, judge, cuts, votes, saved, outage, rule, isByUpdates, winnerOver } = evidence;
   const { lostWrites, silentConflicts } = judge.counts();
@@ -122,7 +121,7 @@ export function actFiguresOf(evidence: ActEvidence, nowMs: number): ActFigures {
 
 const totalOf = (counts: CityCounts) => Object.values(counts).reduce((sum, count) => sum + count, 0);
 
-/** An uncut network is one side; null where nothing broke. */
+/** An unpartitioned network counts as one side. Null if there was no fault. */
 const onlySide = (isServing: boolean | null) => (isServing === null ? null : Number(isServing));
 
 function mostFirst({ lostBy, lostByStudents }: ActEvidence): ActResult["lostBy"] {
@@ -131,7 +130,7 @@ function mostFirst({ lostBy, lostByStudents }: ActEvidence): ActResult["lostBy"]
     .sort((a, b) => b.count - a.count);
 }
 
-/** How many cities took writes, and what one takes in the city that it was made in and in another. */
+/** The number of sites that accepted writes, and the median latency of local and remote writes. */
 function distanceOf(saved: ReadonlyMap<string, Saved>): Pick<ActResult, "writers" | "nearMs" | "farMs"> {
   const writes = [...saved.values()];
   const took = (isNear: boolean) =>

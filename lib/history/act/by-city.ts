@@ -1,26 +1,25 @@
 import type { SiteId } from "../../protocol/ids";
 
-/** A number for each city. */
 export type CityCounts = Readonly<Record<string, number>>;
 
-/** Saved writes, and those of them that are gone, by the city that made them. */
+/** Counts of acknowledged and lost writes, by originating city. */
 export type ByCity = {
   readonly saved: (op: string, city: SiteId) => void;
   readonly savedBy: () => CityCounts;
   readonly lostBy: () => CityCounts;
-  /** Goes on from a checkpoint, which may know of losses that the trace no longer tells of. */
+  /** Restores a checkpoint, which may include losses older than the retained trace. */
   readonly goOnFrom: (counted: {
     readonly savedBy: CityCounts;
     readonly lostBy?: CityCounts | undefined;
   }) => void;
 };
 
-/** True for what the student of a city wrote, and not one of the world's clients who live there. */
+/** True if the city's student issued the write, false for background traffic. */
 export function isStudents(op: string, city: SiteId): boolean {
   return op.startsWith(`${city}.`);
 }
 
-/** Counts the writes of which `counts` is true; `lost` gives all that are gone by now. */
+/** Counts the writes that match `counts`. `lost` returns every write lost so far. */
 export function createByCity(
   lost: () => readonly (readonly [op: string, city: SiteId])[],
   counts: (op: string, city: SiteId) => boolean,

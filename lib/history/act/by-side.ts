@@ -7,9 +7,9 @@ import type { JudgedLoss } from "../writes/judge";
 import type { Write } from "../writes/write";
 import { lastWhileOf } from "./service";
 
-/** A write that its client was told is saved. */
+/** An acknowledged write. */
 export type Saved = {
-  /** The city whose student or customer made it; null where its session does not tell. */
+  /** The originating city, or null if the session does not identify one. */
   readonly by: SiteId | null;
   readonly servedBy: string;
   readonly isVote: boolean;
@@ -18,9 +18,9 @@ export type Saved = {
 };
 
 /**
- * Elements that somebody removed, unless somebody who knew of that added them again before the heal. Whether the merged
- * value has them is the merge rule's decision, so none of them counts as lost. What was known decides, not the order
- * of the trace: live, the cities tell of their writes up to a second apart.
+ * Elements that were removed, unless a client that saw the removal re-added them before the heal. The merge rule
+ * decides whether they survive, so they never count as lost. Uses causality rather than trace order, because live
+ * sites report up to a second apart.
  */
 export function takenOutOf(
   cut: Cut | null,
@@ -42,20 +42,20 @@ export function takenOutOf(
   return [...new Set(standing.map(({ thing }) => thing))];
 }
 
-/** What the votes of a cut network came to; `gone` are the saved writes that are lost. */
+/** The outcome of votes cast during a partition. `gone` holds the lost writes. */
 type Votes = {
   readonly saved: ReadonlyMap<string, Saved>;
   readonly gone: ReadonlySet<string>;
-  /** Those of them that never left an unreachable site. No merge rule could have kept these. */
+  /** Lost writes that never left an unreachable site. No merge rule could have kept these. */
   readonly stranded: ReadonlySet<string>;
-  /** The rule that decided between them. */
+  /** The merge rule. */
   readonly rule: string;
   readonly keptUnderLww: () => ReadonlySet<string>;
 };
 
 /**
- * The same votes under three rules, where several sides of a cut counted some: what the cluster's own rule kept was
- * counted, the others are replayed. A CRDT adds all of them up, and siblings leave each side's total standing.
+ * Compares three merge rules on the same votes, if several sides of a partition accepted some. The cluster's own rule
+ * is measured and the others are replayed. A CRDT sums all votes; siblings keep each side's total.
  */
 export function mergesOf(
   cut: Cut | null,
@@ -84,7 +84,7 @@ export function mergesOf(
   };
 }
 
-/** Which side of a cut lost most acknowledged writes: 0 is none, 1 the one that wrote last, 2 another one. */
+/** Which side of a partition lost the most writes: 0 for none, 1 for the side that wrote last, 2 for another. */
 export function lostBySide(
   cut: Cut | null,
   lost: readonly JudgedLoss[],
@@ -101,7 +101,7 @@ export function lostBySide(
   return wroteLater ? 2 : 1;
 }
 
-/** The sides of a cut, and which of them still saved something shortly before it ended. */
+/** The sides of a partition, and whether each still acknowledged writes shortly before it ended. */
 export function sidesOfCut(cut: Cut | null, nowMs: number): NonNullable<ActResult["sides"]> {
   if (cut === null) return [];
   const sinceMs = lastWhileOf(cut.sinceMs, cut.healedMs ?? nowMs);

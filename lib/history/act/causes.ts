@@ -6,25 +6,24 @@ import type { JudgedLoss } from "../writes/judge";
 import type { WinnerOver } from "../writes/winners";
 import { copiesOf } from "./losses";
 
-/** What a cause is found in. */
 type Circumstances = {
   readonly lost: readonly JudgedLoss[];
   readonly winnerOver: WinnerOver;
   /** The site that acknowledged a write. */
   readonly savedAt: (op: string) => string;
   readonly cut: Cut | null;
-  /** Which rule decided between concurrent writes. */
+  /** The merge rule. */
   readonly rule: string;
-  /** Last write wins asks first which version has had more updates. */
+  /** Last-write-wins compares update counts before timestamps. */
   readonly isByUpdates: boolean;
   /** Sites whose clocks are ahead of the others'. */
   readonly fast: readonly string[];
-  /** For each write that lost to an older one because its clock was behind, the site that saved it. */
+  /** The acknowledging site of each write that lost to an older one because of a slow clock. */
   readonly slow: readonly string[];
   readonly nameOf: (site: string) => string;
 };
 
-/** Why saved writes are gone, as one sentence without its full stop; null where none are. */
+/** Explains why acknowledged writes were lost, in one sentence without a full stop. Null if none were. */
 export function causeOf(found: Circumstances): string | null {
   const { lost } = found;
   if (lost.length === 0) return null;
@@ -32,7 +31,7 @@ export function causeOf(found: Circumstances): string | null {
   return 2 * overwritten.length > lost.length ? overwrittenBecause(found) : erasedBecause(found);
 }
 
-/** The cause where writes had too few copies when their site failed or was deposed. */
+/** Explains writes that were under-replicated when their site failed or was deposed. */
 function erasedBecause({ lost, savedAt, nameOf }: Circumstances): string {
   const author = commonest(lost.map(({ op }) => savedAt(op)));
   if (lost.every(({ isStranded }) => isStranded))
@@ -45,7 +44,7 @@ function erasedBecause({ lost, savedAt, nameOf }: Circumstances): string {
   return `${nameOf(author)} had replicated them only to ${whom}`;
 }
 
-/** A write that came so much later did not meet the other by chance: its city was frozen, or far behind. */
+/** A conflicting write this much later is no coincidence: its site was paused or lagging. */
 const instantMs = 1_000;
 
 function overwrittenBecause(found: Circumstances): string {
@@ -53,14 +52,14 @@ function overwrittenBecause(found: Circumstances): string {
   if (rule === "crdt" || rule === "bounded") return "A CRDT register keeps only one of two concurrent values";
   if (found.isByUpdates) return "The version with more updates wins, even if it is older";
   if (!rule.startsWith("lww")) return "Cities wrote concurrently, and the merge rule discarded some writes";
-  // A hybrid logical clock never orders a write before one that its site has seen, so clock skew loses
-  // writes only across a cut.
+  // A hybrid logical clock never orders a write before one that its site has seen, so clock skew loses writes only
+  // across a partition.
   const [pace, wrong] = fast.length > 0 ? ["fast", fast] : ["slow", [...new Set(slow)]];
   if (wrong.length > 0 && (rule !== "lww-hlc" || cut !== null)) {
     const clock = `${listOf(wrong.map(nameOf))} had a ${pace} clock`;
     if (pace === "fast" || 2 * slow.length > lost.length)
       return `${clock}, so last-write-wins kept older writes over newer ones`;
-    // In a large class more writes meet by chance than one city makes, and the clock is still what was broken.
+    // In a large class chance conflicts outnumber one city's writes, but the clock is still the injected fault.
     if (cut === null) return `${clock}, which lost ${slow.length}. The rest were concurrent writes`;
   }
   const pairs = lost.flatMap((write) => {
@@ -78,7 +77,7 @@ function overwrittenBecause(found: Circumstances): string {
   return concurrentBecause(lost.length, winners);
 }
 
-/** The cause where last write wins cost so many writes; `winners` has the side that won for each that a cut cost. */
+/** Explains last-write-wins losses. `winners` names the winning side for each loss caused by a partition. */
 function concurrentBecause(lost: number, winners: readonly string[]): string {
   if (winners.length === 0)
     return "Cities wrote concurrently, and last-write-wins kept only one write each time";

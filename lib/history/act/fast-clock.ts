@@ -5,18 +5,17 @@ import type { Write } from "../writes/write";
 
 type FastClock = NonNullable<ActResult["fastClock"]>;
 
-/** What shows that a clock was ahead, and what it did. */
 type Evidence = {
-  /** By site, how far its clock was ahead at most, ms. */
+  /** The maximum skew per site, in ms. */
   readonly fast: ReadonlyMap<SiteId, number>;
   readonly losses: readonly CityLoss[];
-  /** Saved writes, by their operations. */
+  /** Operation ids of acknowledged writes. */
   readonly saved: Iterable<string>;
   readonly write: (op: string) => Write | undefined;
   readonly rule: string;
 };
 
-/** The clock that was farthest ahead, and what it did to a write of another city; null where none was. */
+/** The clock that was furthest ahead and its effect on another city's write. Null if no clock was fast. */
 export function fastClockOf({ fast, losses, saved, write, rule }: Evidence): FastClock | null {
   const [first] = [...fast].sort(([, a], [, b]) => b - a);
   if (first === undefined) return null;
@@ -30,7 +29,7 @@ export function fastClockOf({ fast, losses, saved, write, rule }: Evidence): Fas
   return { site, aheadMs, beat };
 }
 
-/** Of the saved writes that lost to an older one of that city, the one that came longest after it. */
+/** Among the writes that lost to an older write from `site`, the one with the largest time gap. */
 function beatenBy(site: SiteId, losses: readonly CityLoss[]): FastClock["beat"] {
   const beaten = losses.flatMap(({ savedBy, why }) =>
     savedBy !== site && why.kind === "overwritten" && why.by === site && why.theirsMs < why.mineMs
@@ -42,8 +41,8 @@ function beatenBy(site: SiteId, losses: readonly CityLoss[]): FastClock["beat"] 
 }
 
 /**
- * A write that rightly replaced one of the city with the fast clock, although by its own wall clock that one lay in
- * the future: its hybrid logical clock had learned from it.
+ * Detects a write that correctly replaced one from the fast site despite having an earlier wall time, because its
+ * hybrid logical clock had advanced.
  */
 function learnedFrom(
   fast: SiteId,

@@ -7,28 +7,24 @@ import type { WinnerOver } from "../writes/winners";
 import { isStudents } from "./by-city";
 import type { Saved } from "./by-side";
 
-/** What the reasons of losses are read from. */
 export type LossSources = {
   readonly lost: readonly JudgedLoss[];
   readonly winnerOver: WinnerOver;
   readonly saved: ReadonlyMap<string, Saved>;
   readonly cut: Cut | null;
-  /** Which rule decides between concurrent writes. */
+  /** The merge rule. */
   readonly rule: string;
-  /** Last write wins asks first which version has had more updates. */
+  /** Last-write-wins compares update counts before timestamps. */
   readonly isByUpdates: boolean;
-  /** Who led after a site that led at a time; null where nobody did. */
+  /** The successor of the site that was primary at `atMs`, if any. */
   readonly leaderAfter: (site: SiteId, atMs: number) => SiteId | null;
   /** When each site's disk was last lost. */
   readonly burntMs: ReadonlyMap<string, number>;
-  /** When it was first known that a write is gone. */
+  /** When the loss was first detected. */
   readonly knownAtMs: (op: string) => number;
 };
 
-/**
- * What the student of a city is told is gone: what he wrote himself. What one of the world's clients wrote there
- * is his only where he has nothing to do but watch.
- */
+/** The losses shown to a city's student: their own writes, plus the city's background traffic if they only watch. */
 export function lossesFor(
   city: SiteId,
   losses: readonly CityLoss[],
@@ -39,7 +35,7 @@ export function lossesFor(
     .map(({ city: _, ...loss }) => loss);
 }
 
-/** Saved writes that are gone, each with its reason. */
+/** Lists the lost acknowledged writes, each with its reason. */
 export function lossesOf(sources: LossSources): readonly CityLoss[] {
   return sources.lost.flatMap((write) => {
     const saved = sources.saved.get(write.op);
@@ -68,7 +64,7 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
   if (write.fate === "erased") {
     const copies = copiesOf(write, savedBy).length;
     const copied = copies > 0 && { copies };
-    // After a change of system the last disk that had it may be another site's.
+    // After a reconfiguration, the last disk to hold the write may be another site's.
     const last =
       write.holders.size === 0 ? siteIdSchema.safeParse(write.formerHolders.at(-1)).data : undefined;
     const isBurnt = (site: SiteId) => (burntMs.get(site) ?? -1) >= write.atMs - write.errMs;
@@ -84,7 +80,7 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
   const isByClock = rule.startsWith("lww") && !isByUpdates && !isOlderDeletion;
   if (!isByClock) return { kind: "rule", by: by.data, rule };
   const theirsMs = winner.atMs;
-  // An older write won by its clock, and that is the reason then, cut or no cut.
+  // If an older write won, the reason is clock skew, even during a partition.
   const side = keptApart(cut, write, winner) && theirsMs >= write.atMs ? sideOf(cut, by.data) : undefined;
   if (side !== undefined) return { kind: "other-side", by: by.data, side: side.name, mineMs, theirsMs };
   // How much further the winner's clock was ahead than the loser's, each measured against the observer's time.
@@ -97,7 +93,7 @@ export function copiesOf({ holders, formerHolders }: JudgedLoss, savedBy: string
   return [...new Set([...holders, ...formerHolders])].filter((site) => site !== savedBy);
 }
 
-/** Of each city's losses the last ones: as many as its student is told of. */
+/** Each city's most recent losses, up to the number shown to a student. */
 export function latestOfEach(losses: readonly CityLoss[]): CityLoss[] {
   const told = new Map<SiteId, number>();
   return [...losses]

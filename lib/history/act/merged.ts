@@ -5,8 +5,8 @@ import type { SiteInspection } from "../../protocol/lab/wire";
 type Merged = NonNullable<ActResult["merged"]>;
 
 /**
- * What a key shows under the class's own function, and what two other rules make of the same writes: each city keeps
- * all of them side by side. Where cities say different things, most of them are believed.
+ * A key's value under the class's merge function, last-write-wins and a CRDT. Each site maintains all three. If sites
+ * disagree, the most common answer is used.
  */
 export function mergedOf(
   found: readonly SiteInspection[],
@@ -28,11 +28,11 @@ export function mergedOf(
   return { value: told, isAgreed: counts.size === 1 };
 }
 
-/** Everything that is there under one rule at least. */
+/** Every item present under at least one rule. */
 export const thingsOf = ({ own, lww, crdt }: Merged): readonly string[] =>
   [...new Set([own, lww, crdt].flatMap(thingsIn))].sort();
 
-/** The things in a cart, or the lines of a page. */
+/** The items in a cart, or the lines of a page. */
 export function thingsIn(value: Json): readonly string[] {
   if (!Array.isArray(value)) return [];
   return value.map((each) =>
@@ -40,7 +40,7 @@ export function thingsIn(value: Json): readonly string[] {
   );
 }
 
-/** What a rule has lost: what people had put in, and neither half had taken out. */
+/** Items missing under a rule although neither side removed them. */
 export function lostUnder(merged: Merged, of: "own" | "lww" | "crdt"): readonly string[] {
   const kept = thingsIn(merged[of]);
   return thingsOf(merged).filter((thing) => !kept.includes(thing) && !merged.takenOut?.includes(thing));

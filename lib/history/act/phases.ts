@@ -3,10 +3,10 @@ import type { ActResult } from "../../protocol/lab/lesson";
 import type { Outage } from "../../protocol/lab/picture";
 import type { TraceEvent } from "../../protocol/trace";
 
-/** The steps of a change of leader, as they are seen one by one. */
+/** Splits an outage into detection, promotion and recovery time. */
 export type Steps = {
   readonly add: (event: TraceEvent) => void;
-  /** Where the time of an outage went; null where nobody else came to lead in it. */
+  /** Null if the outage is ongoing or included no failover. */
   readonly of: (outage: Outage | null) => ActResult["phases"];
 };
 
@@ -14,11 +14,11 @@ type Step = { atMs: number; readonly is: "noticed" | "decided"; readonly site: s
 
 const stepsKept = 200;
 
-/** Follows who is missed, and who leads instead. */
+/** Tracks failure detections and promotions. */
 export function createSteps(): Steps {
   const steps: Step[] = [];
   let leader: string | null = null;
-  /** True where every site accepts writes: there is no leader to change. */
+  /** Every site accepts writes, so there is no failover. */
   let isMany = false;
 
   function note(step: Step): void {
@@ -40,7 +40,7 @@ export function createSteps(): Steps {
       const { atMs, site } = event;
       if (event.kind === "detect" && event.state === "dead" && event.target === leader)
         note({ atMs, is: "noticed", site: event.target });
-      // Where the sites decide among themselves, who stands for election has missed the leader.
+      // Under consensus, becoming a candidate marks detection of the leader's failure.
       else if (event.kind === "role" && event.role === "candidate") note({ atMs, is: "noticed", site });
       else if (event.kind === "role" && event.role === "primary") onLeader(site, atMs);
       else if (event.kind === "view") {

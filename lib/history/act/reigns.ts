@@ -2,13 +2,13 @@ import { everySiteWrites } from "../../protocol/deciders";
 import type { SiteId } from "../../protocol/ids";
 import type { TraceEvent } from "../../protocol/trace";
 
-/** Somebody else came to lead. */
+/** `site` replaced `before` as primary. */
 export type NewLeader = { readonly site: SiteId; readonly before: SiteId; readonly atMs: number };
 
-/** Who led, one after the other. */
+/** The succession of primaries. */
 export type Reigns = {
   readonly add: (event: TraceEvent) => void;
-  /** Who led after this site, as it led at this time; null where nobody has, or where everybody leads. */
+  /** The successor of the site that was primary at `atMs`. Null if there is none, or if every site writes. */
   readonly after: (site: SiteId, atMs: number) => SiteId | null;
   readonly changes: () => readonly NewLeader[];
 };
@@ -16,8 +16,8 @@ export type Reigns = {
 const reignsKept = 200;
 
 /**
- * A site that crashed never says that it leads no more, and one that is cut off may say for long that it does:
- * so whoever began to lead next has succeeded it.
+ * A tenure ends when the next begins, because a crashed primary never records stepping down and a partitioned one may
+ * do so very late.
  */
 export function createReigns(): Reigns {
   const reigns: { readonly site: SiteId; readonly sinceMs: number }[] = [];

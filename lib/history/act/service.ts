@@ -5,24 +5,24 @@ import { intendedFault } from "../outages/absences";
 import { createLatencies } from "../outages/latencies";
 import { type EventOf, isRead, isServed } from "../outcomes";
 
-/** How the clients of an act were served. */
+/** Client-side availability and latency during an act. */
 export type Service = {
   readonly add: (event: TraceEvent) => void;
   readonly ended: (operation: Ended) => void;
-  /** What saving a write takes, as a rule. */
+  /** Median write latency. */
   readonly usualMs: () => number;
-  /** Since when something is broken; before, everything that was asked counts. */
+  /** The time of the first fault, or -Infinity before it, so that every request counts. */
   readonly sinceMs: () => number;
   readonly read: (nowMs: number) => {
     readonly saved: number;
-    /** Reads that were answered, and what saving a write took, both since the first break. */
+    /** Successful reads and median write latency, both since the first fault. */
     readonly reads: number;
     readonly writeP50Ms: number | null;
     readonly refused: number;
-    /** Writes asked between the first break and what the act did next, and those of them that were saved within a second. */
+    /** Writes issued between the first fault and the next action, and how many succeeded within a second. */
     readonly atOnce: { readonly asked: number; readonly saved: number };
     readonly customersWaitMs: number | null;
-    /** Whether writes were still saved shortly before the repair; null where nothing broke. */
+    /** Whether writes still succeeded shortly before the repair. Null if there was no fault. */
     readonly isServing: boolean | null;
   };
 };
@@ -34,35 +34,34 @@ function isBreak(event: Pick<EventOf<"fault">, "verb" | "fields">): boolean {
   return isDisruptive(event.verb) && !(event.verb === "clock" && skewMs === 0);
 }
 
-/** One break may take several verbs, and live each of them takes a moment. */
+/** One fault may consist of several verbs, each of which takes time in a live run. */
 const oneBreakMs = 1_000;
 const atOnceMs = 1_000;
 const lastWhileMs = 5_000;
 
 /**
- * From when on a saved write shows that a cluster served in spite of a fault: shortly before the fault's end, and not
- * in its first moment, when writes from before it are still being answered.
+ * The start of the window in which an acknowledged write proves availability during a fault. It covers the end of the
+ * fault and excludes the start, when earlier writes are still completing.
  */
 export function lastWhileOf(faultMs: number, endMs: number): number {
   return Math.max(endMs - lastWhileMs, faultMs + Math.min(oneBreakMs, (endMs - faultMs) / 2));
 }
 
-/** Starts before the first event. */
 export function createService(): Service {
   const usual = createLatencies();
   let latencies = createLatencies();
   const count = { saved: 0, refused: 0, reads: 0 };
-  /** The time between the first break and what the act did next, and what was asked in it. */
+  /** The interval from the first fault to the next action, and the writes issued in it. */
   const first = { fromMs: Number.POSITIVE_INFINITY, toMs: Number.POSITIVE_INFINITY, asked: 0, quick: 0 };
   let brokenMs: number | null = null;
   let repairedMs: number | null = null;
   /** When everything was healed. A client that is served only after that counts as having waited until then. */
   let healedMs = Number.POSITIVE_INFINITY;
   let lastSavedMs = Number.NEGATIVE_INFINITY;
-  /** By customer, what the first write served after the last break had to wait; null while there is none. */
+  /** Per client, the time from the last fault to its first served write. Null while it waits. */
   const waits = new Map<string, number | null>();
 
-  /** The figures are about the fault: what was counted before it is dropped. */
+  /** The metrics describe the fault, so earlier samples are dropped. */
   function onFirstBreak(atMs: number): void {
     first.fromMs = atMs;
     latencies = createLatencies();
@@ -80,7 +79,7 @@ export function createService(): Service {
       if (call.atMs >= sinceMs()) latencies.add(tookMs);
       if (repairedMs === null || end.atMs < repairedMs) lastSavedMs = Math.max(lastSavedMs, end.atMs);
     } else if (!isAnswered) count.refused += 1;
-    // A write that the repair cut short says nothing of the fault.
+    // A write that overlaps the repair says nothing about the fault.
     if (call.atMs >= first.fromMs && Math.min(end.atMs, call.atMs + atOnceMs) < first.toMs) {
       first.asked += 1;
       if (isSaved && tookMs <= atOnceMs) first.quick += 1;
@@ -136,7 +135,7 @@ export function createService(): Service {
   };
 }
 
-/** Null where there is nothing to have a share of. */
+/** Null if `whole` is zero. */
 export function shareOf(part: number, whole: number): number | null {
   return whole === 0 ? null : part / whole;
 }

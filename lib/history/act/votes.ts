@@ -5,32 +5,29 @@ import { type Arrival, isArrival } from "../outcomes";
 import { createRecent } from "../recent";
 import { writesKept } from "../writes/judge";
 
-/** One vote as a register under last write wins sees it: a new total, put over the one that was there. */
+/** A vote modelled as a write of a new total to a last-write-wins register. */
 type Vote = {
   readonly op: string;
   readonly wallMs: number;
-  /** Breaks a tie of two clocks. */
+  /** Breaks timestamp ties. */
   readonly author: string;
   readonly key: string;
   /** What its author had seen. */
   readonly shadow: Vector;
-  /** The total that its author added to; undefined until the author's own trace has told. */
+  /** The total that its author incremented. Undefined until the author's trace arrives. */
   over?: Vote | null;
 };
 
-/** What last write wins makes of counted votes, whatever rule the cluster has. */
+/** Computes which votes last-write-wins would keep, whatever the cluster's actual rule. */
 export type VotesUnderLww = {
   readonly add: (event: TraceEvent) => void;
-  /** The votes that are in the totals which stand in the end. */
+  /** The votes included in the final totals. */
   readonly kept: () => ReadonlySet<string>;
 };
 
-/**
- * Replays every `increment` as a put of a new total. Each site shows the latest total that has reached it, so who
- * votes adds to that one, and in the end one total stands for each key.
- */
+/** Replays every `increment` as a read-modify-write of the latest total at its site. One total per key survives. */
 export function createVotesUnderLww(): VotesUnderLww {
-  // Whoever asks about a cut asks about the votes in it. An older one lets go of all before it.
+  // Only recent votes matter. An evicted vote drops its predecessor so that the chain can be collected.
   const votes = createRecent<string, Vote>(writesKept, (vote) => {
     vote.over = null;
   });
@@ -50,8 +47,8 @@ export function createVotesUnderLww(): VotesUnderLww {
   }
 
   /**
-   * Live, traces come a second apart, and that of a closed tab may never come. Without this the total would seem to
-   * begin with the last vote whose author has not told yet.
+   * Infers a vote's predecessor when its author's trace is late or, for a closed tab, missing. Otherwise the chain of
+   * totals would stop at that vote.
    */
   function latestSeenBy(vote: Vote): Vote | null {
     const isSeen = (other: Vote) =>

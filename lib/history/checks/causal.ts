@@ -3,9 +3,9 @@ import { type SessionOrder, sessionOrderOf, topologicalOrder } from "./orders";
 import { abortedRead, type CheckOp, type History, named, versionName } from "./record";
 
 /**
- * Causal consistency by the bad patterns of Bouajjani et al. (POPL 2017): a read of what nobody wrote,
- * something that caused itself, and a read of a version, or of the initial state, that a write in the
- * reader's own past had replaced. One pass with vector clocks, O(n·k·log n) for k chains of sessions.
+ * Checks causal consistency with the bad patterns of Bouajjani et al. (POPL 2017): a thin-air read, a causal cycle,
+ * and a read of a version (or the initial state) overwritten in the reader's causal past. One pass with vector
+ * clocks, O(n·k·log n) for k session chains.
  */
 export function checkCausal(history: History): Finding {
   const ready = prepared(history);
@@ -44,7 +44,7 @@ function prepared(history: History): CausalGraph | Finding {
   return violated("all", ids, text, graph.steps);
 }
 
-/** For each read, the last write to its key of every chain in its past, its own source apart. */
+/** For each read, the last write to its key per chain in its causal past, excluding the write it read. */
 function* overwriters(graph: CausalGraph): Generator<readonly [read: number, write: number]> {
   const writes = writePlaces(graph);
   for (const [read, op] of graph.ops.entries()) {
@@ -58,7 +58,7 @@ function* overwriters(graph: CausalGraph): Generator<readonly [read: number, wri
   }
 }
 
-/** Key → chain → places of its writes in that chain, rising. */
+/** Key → chain → ascending indices of its writes in that chain. */
 function writePlaces({ ops, sessions }: CausalGraph): Map<string, Map<number, number[]>> {
   const found = new Map<string, Map<number, number[]>>();
   for (const [chain, members] of sessions.chains.entries()) {
@@ -127,16 +127,16 @@ function disagreement(graph: CausalGraph): Finding | null {
 }
 
 /**
- * Causal order of a history: session order and reads-from, closed. `past` of an operation says for each
- * chain how many of its operations happened before it, itself included.
+ * Causal order: the transitive closure of session order and reads-from. `past` is an operation's vector clock, with
+ * one entry per chain, and includes the operation itself.
  */
 type CausalGraph = {
   readonly ops: readonly CheckOp[];
   readonly sessions: SessionOrder;
   readonly indexOf: ReadonlyMap<string, number>;
-  /** The operations directly before one: of its session, and the write it read. */
+  /** Direct predecessors, by session order and reads-from. */
   readonly before: (op: number) => readonly number[];
-  /** From causes to effects; null when something would have caused itself, see `cycle`. */
+  /** A topological order, or null if there is a `cycle`. */
   readonly order: readonly number[] | null;
   readonly cycle: readonly number[];
   readonly happenedBefore: (a: number, b: number) => boolean;
@@ -145,10 +145,10 @@ type CausalGraph = {
   readonly steps: number;
 };
 
-/** The memory that the vectors may take, in entries; a history beyond it is not judged. */
+/** Memory limit for the vector clocks. A larger history gets the verdict `unknown`. */
 const vectorEntries = 1 << 26;
 
-/** Builds the order; null when the history is too large for it. A write of unknown outcome that nobody read is left out. */
+/** Returns null if the history is too large. Omits unread writes with an unknown outcome. */
 function causalGraphOf(history: readonly CheckOp[]): CausalGraph | null {
   const read = new Set(history.filter((op) => op.isRead).map((op) => op.version));
   const ops = history.filter((op) => op.ret !== Number.POSITIVE_INFINITY || read.has(op.version));

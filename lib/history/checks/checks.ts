@@ -22,19 +22,16 @@ import { versionOrderOf } from "./version-order";
 /** A verdict and what it cost. */
 type Judgement = { readonly result: CheckResult; readonly steps: number };
 
-/** Steps that one search may take inside a report; the same in every run, so that verdicts repeat. */
+/** The step limit per search in a report. Fixed, so that verdicts are reproducible. */
 const reportBudget = 50_000;
 
 /**
- * Holds a run against the properties asked for, in the order asked; by default all of them. `ops` are
- * `operationsOf(run.events)`. A sweep over many seeds asks only for what it needs: what no asked check
- * uses is not computed, and `checksOf(run, ops, [])` costs nothing.
+ * Runs the requested consistency checks in order (all by default). `ops` is `operationsOf(run.events)`. Shared inputs
+ * are computed lazily, so unrequested checks cost nothing.
  *
- * The verdict is the evidence: `violated` wherever a contradiction is found, whether or not the cluster
- * promised the property, so that a demonstration can expect it; `holds` where none can exist; `unknown`
- * where the budget ended first; `no-evidence` where nothing was done that could have shown it.
- * `not-promised` replaces any of these only where the property has no meaning for the cluster
- * (`promises.ts`). A violation of what was never promised, or not yet, says so in its sentence.
+ * Verdicts: `violated` if there is a counterexample, even to a property that the cluster does not guarantee (the text
+ * then says so), so that a demonstration can expect it; `holds` if none can exist; `unknown` if the budget ran out;
+ * `no-evidence` if nothing exercised the property; `not-promised` only if the property does not apply to the cluster.
  */
 export function checksOf(
   run: Checked,
@@ -44,10 +41,9 @@ export function checksOf(
   return judgementsOf(run, ops, wanted, reportBudget).map(({ result }) => result);
 }
 
-/** What of a run the checks look at. */
 export type Checked = Pick<RunEvidence, "events" | "sites" | "config" | "authority" | "isProvisional">;
 
-/** The same with what each check cost, each search ending after `budget` steps. */
+/** Like `checksOf`, but limits each search to `budget` steps and returns each check's cost. */
 export function judgementsOf(
   run: Checked,
   asAsked: readonly ReportOp[],
@@ -91,7 +87,7 @@ export function judgementsOf(
   });
 }
 
-/** What keeps a violation, shown by these operations, from being a broken promise of the cluster as it is now. */
+/** A note for a violation that breaks no guarantee of the current configuration. */
 function reservationOf(
   promised: Promised,
   shown: readonly ReportOp[],
@@ -107,9 +103,8 @@ function notPromised(check: CheckName, mode: string): CheckResult {
 }
 
 /**
- * Eventual convergence: at the end all sites that should show a key (`showing`) show the same, and every value was
- * written by some client. While a run goes on, sites that differ may still become equal, and writes older than the
- * trace are not known.
+ * Eventual convergence: all replicas of a key (`showing`) end with the same value, written by some client. During a
+ * run, replicas may still converge and writes older than the trace are unknown.
  */
 function checkConvergence(
   ops: readonly ReportOp[],
@@ -138,7 +133,7 @@ function checkConvergence(
   return holds("All sites end with the same keys and values, all written by clients.", steps);
 }
 
-/** Two sites that should show the same of a key and do not; null where there are none. */
+/** Two replicas that disagree on a key, or null. */
 function firstApart(sites: readonly SiteAtEnd[], showing: (key: string) => readonly SiteAtEnd[]) {
   for (const key of keysOf(sites)) {
     const [a, ...rest] = showing(key);
@@ -148,7 +143,7 @@ function firstApart(sites: readonly SiteAtEnd[], showing: (key: string) => reado
   return null;
 }
 
-/** A version at a site that no client asked for, or that was refused. */
+/** Finds a stored version that no client wrote, or whose write was rejected. */
 function thinAir(ops: readonly ReportOp[], sites: readonly SiteAtEnd[]) {
   const status = new Map(ops.map((op) => [op.id, op.status]));
   for (const { site, versions } of sites) {
@@ -161,7 +156,6 @@ function thinAir(ops: readonly ReportOp[], sites: readonly SiteAtEnd[]) {
   return null;
 }
 
-/** Computes a value when it is first asked for, and once. */
 function lazy<T>(compute: () => T): () => T {
   let made: { readonly value: T } | null = null;
   return () => {
@@ -171,9 +165,8 @@ function lazy<T>(compute: () => T): () => T {
 }
 
 /**
- * Lost update: of two writes to a key one is gone although its client had been told `ok` and nobody who
- * had seen it chose to replace it. What a failover or a lost disk took is a lost write, which the ledger
- * counts as erased; it is not this.
+ * Lost update: an acknowledged write was overwritten by one whose author had not seen it. Writes lost to a failover
+ * or a lost disk are excluded; the ledger counts those as erased.
  */
 function checkLostUpdate(
   ops: readonly ReportOp[],

@@ -3,12 +3,12 @@ import { type Contradiction, contradiction, type Finding, holds, noEvidence, vio
 import { type ForeignOp, foreignByKey, placeOf, scopeOf, told } from "./model";
 
 /**
- * Sets, counters and queues of histories that others recorded, each held against what Jepsen's checker of the same
- * name asks. A read may be late: what counts is that nothing saved is gone and nothing came from nowhere.
+ * Checks imported histories of sets, counters and queues, following Jepsen's checkers of the same names. Reads may be
+ * stale, but nothing acknowledged may be lost and nothing unwritten may appear.
  */
 type Rule = (ops: readonly ForeignOp[]) => Contradiction | null;
 
-/** Applies a rule to the operations of each key; without an answer that shows something there is no verdict. */
+/** Applies a rule per key. Returns `no-evidence` unless some operation observed the state. */
 function judge(
   ops: readonly ForeignOp[],
   isAnswer: (op: ForeignOp) => boolean,
@@ -27,7 +27,10 @@ function judge(
 const isRead = ({ f }: ForeignOp) => f === "read";
 const isOkRead = (op: ForeignOp) => op.status === "ok" && isRead(op);
 
-/** `set-full`: what was saved or seen before the last read began is in it, and no read has what nobody added. */
+/**
+ * `set-full`: the last read contains all that was acknowledged or seen before it, and reads contain only added
+ * elements.
+ */
 export function checkSet(ops: readonly ForeignOp[]): Finding {
   return judge(
     ops,
@@ -95,12 +98,12 @@ function membersOf(value: Json): ReadonlySet<string> {
   return new Set(Array.isArray(value) ? value.map(canonicalJson) : []);
 }
 
-/** `counter`: every read is a sum that the additions could have had while it was made. */
+/** `counter`: every read returns a sum that was possible during that read. */
 export function checkCounter(ops: readonly ForeignOp[]): Finding {
   return judge(ops, isRead, counterRule, "Every read returned a total that was possible at that time.");
 }
 
-/** So many open additions are tried in every combination; with more, the sum must only lie between the extremes. */
+/** Up to this many pending additions, every subset is tried. Beyond that only the bounds are checked. */
 const combinedMost = 10;
 
 function counterRule(ops: readonly ForeignOp[]): Contradiction | null {
@@ -145,14 +148,14 @@ function sumsOf(saved: number, open: readonly number[]): ReadonlySet<number> {
   return sums;
 }
 
-/** `queue`: whatever came out had gone in before, and came out once. */
+/** `queue`: every dequeued item was enqueued earlier, and is dequeued only once. */
 export function checkQueue(ops: readonly ForeignOp[]): Finding {
   return judge(ops, isTaken, queueRule, "Every dequeued item had been enqueued, and was dequeued only once.");
 }
 
 const isTaken = ({ f }: ForeignOp) => f === "dequeue" || f === "drain";
 
-/** What an operation took out: a `drain` everything that was left. */
+/** The items that an operation removed. A `drain` removes all that remain. */
 function takenBy(op: ForeignOp): readonly string[] {
   if (!isTaken(op) || op.status !== "ok" || op.out === null) return [];
   return (op.f === "drain" && Array.isArray(op.out) ? op.out : [op.out]).map(canonicalJson);
@@ -184,7 +187,7 @@ function queueRule(ops: readonly ForeignOp[]): Contradiction | null {
   return null;
 }
 
-/** `total-queue`: whatever went in came out. Only a queue that was found empty can have lost anything. */
+/** `total-queue`: every enqueued item is dequeued. A loss is provable only once the queue is seen empty. */
 export function checkTotalQueue(ops: readonly ForeignOp[]): Finding {
   const isEmptied = (op: ForeignOp) => op.f === "drain" || (op.f === "dequeue" && op.out === null);
   const untold = "The queue was never drained, so missing items may still be in it.";

@@ -3,10 +3,10 @@ import { topologicalOrder } from "./orders";
 import { versionName } from "./record";
 import type { VersionOrder } from "./version-order";
 
-/** The operations behind a demand, and the sentence for the case that the known order contradicts it. */
+/** Builds the counterexample for a violated constraint. */
 type Why = () => Contradiction;
 
-/** A demand that one version of a key comes before another, or equals it. */
+/** Requires one version of a key to precede or equal another. */
 type Demand = {
   readonly before: string;
   /** Null is the initial state, before which nothing comes. */
@@ -14,29 +14,28 @@ type Demand = {
   readonly why: Why;
 };
 
-/** Versions in a list that only grows, to be demanded of together. */
+/** An append-only list of versions that supports range constraints. */
 export type Line = {
-  /** Gives the version's place. */
+  /** Returns the version's index. */
   readonly push: (version: string) => number;
-  /** All in these places come before `after`. */
+  /** Requires every version in [from, to) to precede `after`. */
   readonly demand: (from: number, to: number, after: string, why: (before: string) => Contradiction) => void;
 };
 
-/** Collects demands and tells whether any order of the versions meets them all. */
+/** Collects ordering constraints and decides whether any version order satisfies them all. */
 export type Constraints = {
-  /** Returns the contradiction if this demand alone is one. */
+  /** Adds a constraint. Returns a contradiction if the known order already violates it. */
   readonly demand: (demand: Demand) => Contradiction | null;
-  /** Starts a line; for versions of which the cluster said nothing. */
+  /** Starts a sequence, for versions whose order the cluster did not report. */
   readonly line: () => Line;
-  /** Demands made so far, those that are met included. */
+  /** The number of constraints added, including satisfied ones. */
   readonly made: () => number;
-  /** Demands that nothing known decides: their number is what the last step costs. */
+  /** The number of undecided constraints, which determines the cost of `conclude`. */
   readonly open: () => number;
-  /** The contradiction that the demands are together; null when some order meets them. */
+  /** Returns null if the constraints are jointly satisfiable. */
   readonly conclude: () => Contradiction | null;
 };
 
-/** Starts without demands, knowing what the cluster said of the order. */
 export function createConstraints(order: VersionOrder): Constraints {
   const graph = createGraph();
   let made = 0;
@@ -45,7 +44,7 @@ export function createConstraints(order: VersionOrder): Constraints {
     const versions: number[] = [];
     const blocks = new Map<string, number>();
 
-    /** Stands for the versions in 2^level places, so that one demand of it is a demand of each (a segment tree). */
+    /** A segment-tree node covering 2^level versions, so that one edge constrains them all. */
     function block(level: number, index: number): number {
       if (level === 0) return versions[index] as number;
       const name = `${level} ${index}`;
@@ -92,7 +91,7 @@ export function createConstraints(order: VersionOrder): Constraints {
 
 type Reason = ((before: string) => Contradiction) | null;
 
-/** Versions, and blocks of them, that come one before the other. */
+/** A precedence graph over versions and blocks of versions. */
 function createGraph() {
   /** Null is a block. */
   const names: (string | null)[] = [];
@@ -101,7 +100,7 @@ function createGraph() {
 
   let size = 0;
 
-  /** The contradiction in a cycle, told by its versions alone. */
+  /** Describes a cycle by its versions, skipping block nodes. */
   function told(cycle: readonly number[]): Contradiction {
     const first = cycle.findIndex((node) => names[node] !== null);
     const steps: (readonly [string, string])[] = [];
@@ -121,7 +120,7 @@ function createGraph() {
   }
 
   return {
-    /** The number of a version, which it keeps, or of a new block. */
+    /** Returns a version's stable node index, or allocates a block for null. */
     add(name: string | null): number {
       const known = name === null ? undefined : numbers.get(name);
       if (known !== undefined) return known;

@@ -1,6 +1,6 @@
 import type { VerdictName } from "../../protocol/report";
 
-/** What an algorithm found, before it is known which check of which mode it serves. */
+/** A checker's result, independent of the cluster's mode and guarantees. */
 export type Finding = {
   readonly verdict: Exclude<VerdictName, "not-promised">;
   /** `key x`, `session alice`, or `all`. */
@@ -9,28 +9,28 @@ export type Finding = {
   readonly ops: readonly string[];
   /** One sentence. */
   readonly text: string;
-  /** Where the operations had to come before each other in a circle: who before whom, and why. */
+  /** The edges of the dependency cycle, if the violation is one. */
   readonly cycle?: readonly { readonly from: string; readonly to: string; readonly why: string }[];
-  /** Work done, in steps of the algorithm: equal histories cost equal steps. */
+  /** Deterministic cost, in algorithm steps. */
   readonly steps: number;
 };
 
-/** The finding that nothing contradicts the property. */
+/** Nothing contradicts the property. */
 export function holds(text: string, steps: number): Finding {
   return { verdict: "holds", scope: "all", ops: [], text, steps };
 }
 
-/** The finding that the history has nothing that could have contradicted the property. */
+/** Nothing in the history exercises the property. */
 export function noEvidence(text: string): Finding {
   return { verdict: "no-evidence", scope: "all", ops: [], text, steps: 0 };
 }
 
-/** The finding that the budget ended before the search did. */
+/** Undecided, usually because the search budget ran out. */
 export function unknown(scope: string, text: string, steps: number): Finding {
   return { verdict: "unknown", scope, ops: [], text, steps };
 }
 
-/** The finding of a contradiction, with the operations that show it. */
+/** A violation, with its witness operations. */
 export function violated(scope: string, ops: readonly string[], text: string, steps: number): Finding {
   return { verdict: "violated", scope, ops: [...new Set(ops)], text, steps };
 }
@@ -41,7 +41,7 @@ export type Contradiction = {
   readonly text: string;
 };
 
-/** Names each operation once. */
+/** Removes duplicate operation ids. */
 export function contradiction(ops: readonly string[], text: string): Contradiction {
   return { ops: [...new Set(ops)], text };
 }

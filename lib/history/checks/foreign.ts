@@ -13,15 +13,15 @@ import { byKey, type CheckOp } from "./record";
 import { searchOrder, stuckText } from "./wgl";
 import { zoneContradiction } from "./zones";
 
-/** Objects of histories that others recorded: no version ids, only values. */
+/** Data models for imported (foreign) histories, which have values but no version ids. */
 export const foreignModels = ["cas-register", "kv-append", "mutex", "register-unique"] as const;
-/** Besides, the register of Jepsen's test of etcd, and a key of this lab as it writes it for Jepsen. */
+/** Adds the register of Jepsen's etcd test and the key of Faultline's own Jepsen export. */
 type ForeignModel = (typeof foreignModels)[number] | "versioned-register" | "key-value";
 
 export type ForeignHistory = {
   readonly model: ForeignModel;
   readonly initial: Json;
-  /** A read of nothing: the initial value, or legal at any time (Knossos). */
+  /** Whether a nil read means the initial value or is always legal (Knossos). */
   readonly nilRead: "initial" | "wildcard";
   /** A compare-and-set that failed: it saw another value (Porcupine), or it did not happen (Knossos). */
   readonly casFail: "observed-mismatch" | "did-not-happen";
@@ -58,7 +58,7 @@ export function checkForeign(history: ForeignHistory, budget: number): Finding {
     : { ...open, steps };
 }
 
-/** A value that was found, although nobody put it there: no search is needed to know that. */
+/** Finds a read of a value that was never written, which needs no search. */
 function thinAir(history: ForeignHistory, ops: readonly ForeignOp[]): Contradiction | null {
   if (history.model !== "cas-register" && history.model !== "versioned-register") return null;
   const { needs, makes, tokenOf, initial } =
@@ -84,10 +84,10 @@ function thinAir(history: ForeignHistory, ops: readonly ForeignOp[]): Contradict
       );
 }
 
-/** An answer to any other operation says no more than that it was done. */
+/** Operations whose response reveals something about the state. */
 const telling: ReadonlySet<string> = new Set(["read", "get", "cas", "acquire", "release", "reserve"]);
 
-/** What did not happen, or answered nothing, constrains nothing. */
+/** False for operations that did not happen or returned nothing, since they constrain nothing. */
 function isEvidence({ casFail, nilRead, model }: ForeignHistory, op: ForeignOp): boolean {
   const isRead = op.f === "read" || op.f === "get";
   switch (op.status) {
@@ -145,7 +145,7 @@ function casRegister(initial: Json): Model<ForeignOp, Json> {
 
 const valueIn = (pair: Json) => (pair as readonly Json[])[1] ?? null;
 
-/** Its values are `[version value]`: every change makes the next version, and whoever does not know it says nil. */
+/** Values are `[version value]`. Each change increments the version; nil means that it is unknown. */
 const versionedRegister = ((): Model<ForeignOp, Json> => {
   const register = casRegister(null);
   const plain = (op: ForeignOp) => ({ ...op, in: valueIn(op.in), out: valueIn(op.out) });

@@ -3,7 +3,7 @@ import { type SessionOrder, sessionOrderOf } from "./orders";
 import type { CheckOp } from "./record";
 import type { SearchEnd } from "./wgl";
 
-/** One operation put into the order, and what undoes it. An eager read had no alternative. */
+/** An undo record for one scheduled operation. An eager read is not a choice point. */
 type Move = {
   readonly op: number;
   readonly chain: number;
@@ -14,7 +14,7 @@ type Move = {
 type Search = {
   readonly ops: readonly CheckOp[];
   readonly sessions: SessionOrder;
-  /** Operations of each chain that are in the order. */
+  /** The number of scheduled operations per chain. */
   readonly done: number[];
   readonly keys: Map<string, KeyValue>;
   /** Reads of each version that are still to come. */
@@ -27,9 +27,9 @@ type Search = {
 };
 
 /**
- * Searches for one order of all operations that keeps to the session order: depth first over how far
- * each chain has come, with a memo, eager reads, and no write over a version that is still to be read.
- * Exact when it ends within `budget` steps.
+ * Searches for a total order that respects session order: a memoised depth-first search over each chain's progress.
+ * Reads are scheduled eagerly, and a version with pending reads is never overwritten. Exact if it finishes within
+ * `budget` steps.
  */
 export function searchInterleaving(ops: readonly CheckOp[], budget: number): SearchEnd {
   const search = start(ops);
@@ -67,7 +67,7 @@ function start(ops: readonly CheckOp[]): Search {
   };
 }
 
-/** The next operation of a chain, if everything before it in its session is in the order. */
+/** A chain's next operation, if all its session predecessors are scheduled. */
 function enabled({ sessions, done, ops }: Search, chain: number): number | null {
   const op = sessions.chains[chain]?.[done[chain] as number];
   if (op === undefined || ops[op] === undefined) return null;
@@ -85,7 +85,7 @@ function readAll(search: Search): number {
     steps += 1;
     const op = enabled(search, chain);
     if (op === null || search.ops[op]?.isRead !== true || !take(search, chain, op, true)) continue;
-    // Within a session one answer may let operations of several chains go on.
+    // One response may enable several chains of its session, so rescan.
     chain = -1;
   }
   return steps;
@@ -141,7 +141,7 @@ function isNew({ seen, done, keys }: Search): boolean {
   return true;
 }
 
-/** Remembers which operations were next where the search came furthest. */
+/** Records the blocked operations at the deepest point of the search. */
 function noteStuck(search: Search): void {
   if (search.moves.length <= search.longest) return;
   search.longest = search.moves.length;

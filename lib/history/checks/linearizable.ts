@@ -26,7 +26,7 @@ function searched(keys: ReadonlyMap<string, readonly CheckOp[]>, size: number, b
   let steps = size;
   let open: Finding | null = null;
   const harder = [...keys].filter(([, ops]) => ops.some(buildsOnWhatItFound));
-  // The short ones first: a violation there is found before the budget is gone.
+  // Shortest first, to find a violation before the budget runs out.
   for (const [key, ops] of harder.sort(([, a], [, b]) => a.length - b.length)) {
     const { verdict, steps: more, stuck } = searchOrder(ops, keyModel, budget - steps);
     steps += more;
@@ -41,7 +41,6 @@ function searched(keys: ReadonlyMap<string, readonly CheckOp[]>, size: number, b
     : { ...open, steps };
 }
 
-/** True for an operation whose answer says something of the state it met. */
 function tells(op: CheckOp): boolean {
   const isAnswered = op.ret !== Number.POSITIVE_INFINITY;
   return op.isRead || (isAnswered && (op.f === "cas" || op.f === "increment"));

@@ -4,7 +4,7 @@ import type { WriteOperation } from "../../protocol/operation";
 import type { TypedValue } from "../../protocol/site/replicated-op";
 import type { CheckOp } from "./record";
 
-/** What the search needs to know of an operation, whatever its meaning. */
+/** An operation's invocation and response times. */
 export type TimedOp = {
   readonly id: string;
   readonly call: number;
@@ -13,14 +13,14 @@ export type TimedOp = {
 };
 
 /**
- * The sequential meaning of an object. A `token` names what a state offers to readers; a model that
- * cannot tell what an operation needs or makes returns null, and the search then prunes less.
+ * The sequential specification of an object. A token identifies the part of a state that readers observe. `needs` and
+ * `makes` may return null if unknown, at the cost of less pruning.
  */
 export type Model<Op extends TimedOp, State> = {
   readonly initial: State;
   /** The state after the operation; undefined where it could not have had this outcome. */
   readonly step: (state: State, op: Op) => State | undefined;
-  /** Equal for equal states, different for others. */
+  /** A canonical key for the state. */
   readonly nameOf: (state: State) => string;
   /** True for an operation that can never change any state. A write of the present value is not one. */
   readonly isPureRead: (op: Op) => boolean;
@@ -31,18 +31,18 @@ export type Model<Op extends TimedOp, State> = {
   readonly tokenOf: (state: State) => string | null;
 };
 
-/** One operation of such a history. `in` is what it was given (`[from, to]` for a cas), `out` what it answered. */
+/** An operation of an imported history. `in` is its argument (`[from, to]` for a cas) and `out` its result. */
 export type ForeignOp = TimedOp & {
   readonly key: string;
   readonly f: string;
   readonly in: Json;
   readonly out: Json;
   readonly status: "ok" | "fail" | "info";
-  /** Where its file has it, `line 3`; else its id is said. */
+  /** Source location, such as `line 3`. Messages fall back to the id. */
   readonly place?: string;
 };
 
-/** How an operation reads in a sentence: `read b 5 (line 3)`. */
+/** Formats an operation, e.g. `read b 5 (line 3)`. */
 export function told({ id, f, key, in: given, out, status, place }: ForeignOp): string {
   const value = (f === "read" || f === "get" || f === "dequeue") && status === "ok" ? out : given;
   const shown = value === null ? "" : canonicalJson(value);
@@ -52,7 +52,7 @@ export function told({ id, f, key, in: given, out, status, place }: ForeignOp): 
 
 export const placeOf = ({ id, place }: ForeignOp) => place ?? id;
 
-/** The operations of each key, in order; an object without keys has one, which is empty. */
+/** Groups operations by key, preserving order. An unkeyed object uses the empty key. */
 export function foreignByKey<Op extends ForeignOp>(ops: readonly Op[]): ReadonlyMap<string, readonly Op[]> {
   const keys = new Map<string, Op[]>();
   for (const op of ops) {
@@ -65,13 +65,10 @@ export function foreignByKey<Op extends ForeignOp>(ops: readonly Op[]): Readonly
 
 export const scopeOf = (key: string) => (key === "" ? "all" : `key ${key}`);
 
-/** What an absent key is written as in a Jepsen history: to Jepsen's checkers a read of nil says nothing at all. */
+/** Encodes an absent key in a Jepsen history, because Jepsen's checkers treat a nil read as a wildcard. */
 export const absent = -1;
 
-/**
- * One key of the lab by its values alone, as its Jepsen export has them: whatever a client of the lab can do to it,
- * with the meaning that the engine gives it.
- */
+/** Models one key of a Jepsen export (values only), with the engine's semantics for every operation. */
 export const typedObject: Model<ForeignOp, TypedValue | null> = {
   initial: null,
   step(state, op) {
@@ -107,14 +104,12 @@ function writeOf({ f, key, in: given }: ForeignOp, state: TypedValue | null): Wr
   return { f, key, ...(given as object) } as WriteOperation;
 }
 
-/** One key of the lab: the version it shows and its value. */
+/** The state of one key. */
 export type KeyValue = { readonly version: string | null; readonly typed: TypedValue | null };
 
 /**
- * The meaning of one key under every operation a client has, by `applyWrite`, the same function that
- * the engine uses. A read must have seen this very version and value; a compare-and-set must have found
- * what it compared with; an increment must have returned this sum. A version is made once, so it is the
- * token that readers wait for.
+ * Models one key with the engine's own `applyWrite`. A read must match both version and value, a compare-and-set its
+ * expected value, and an increment the resulting sum. Versions are unique, so they serve as tokens.
  */
 export const keyModel: Model<CheckOp, KeyValue> = {
   initial: { version: null, typed: null },

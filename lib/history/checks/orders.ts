@@ -1,14 +1,13 @@
 import type { CheckOp } from "./record";
 
 /**
- * The order inside sessions. A session's client may have several operations open at once, so this is
- * no list: `a` precedes `b` when `a` had returned by the time `b` was called. Operations that do are put
- * into chains; `chains[c]` lists operations of one session, each of which precedes the next.
+ * Session order. It is partial, because a client may have several operations in flight: `a` precedes `b` if `a`
+ * returned by the time `b` was called. Each session is decomposed into totally ordered chains.
  */
 export type SessionOrder = {
   readonly chains: readonly (readonly number[])[];
   readonly chainOf: Int32Array;
-  /** Place in the chain, from 0. */
+  /** Index within the chain. */
   readonly placeOf: Int32Array;
   /** The latest operation of each chain of the same session that precedes this one. */
   readonly before: (op: number) => readonly number[];
@@ -48,13 +47,13 @@ export function sessionOrderOf(ops: readonly CheckOp[]): SessionOrder {
   return { chains, chainOf, placeOf, before: (op) => before[op] ?? [] };
 }
 
-/** An order in which every node follows what is before it, or a cycle that forbids one. */
+/** A topological order, or a cycle if there is none. */
 export type Topology = {
   readonly order: readonly number[] | null;
   readonly cycle: readonly number[];
 };
 
-/** Kahn's algorithm over the nodes 0 to `size`; among equals the lower number comes first found. */
+/** Kahn's algorithm over nodes [0, size). Roots are taken in ascending order. */
 export function topologicalOrder(size: number, before: (node: number) => readonly number[]): Topology {
   const after: number[][] = Array.from({ length: size }, () => []);
   const open = new Int32Array(size);
@@ -76,7 +75,7 @@ export function topologicalOrder(size: number, before: (node: number) => readonl
   return { order: null, cycle: cycleIn(open, before) };
 }
 
-/** Every node left over has a cause that is left over: walking back must meet itself. */
+/** Every remaining node has a remaining predecessor, so walking backwards must reach a cycle. */
 function cycleIn(open: Int32Array, before: (node: number) => readonly number[]): readonly number[] {
   const path: number[] = [];
   const places = new Map<number, number>();

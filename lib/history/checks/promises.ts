@@ -3,21 +3,21 @@ import { everySiteWrites, hasNoLog } from "../../protocol/deciders";
 import type { CheckName, ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 
-/** What a cluster says of a property: it keeps it, it does not, or the property has no meaning for it. */
+/** Whether a cluster guarantees a property. `meaningless` means that it does not apply. */
 export type Promised = "yes" | "no" | "meaningless";
 
 type Row = (cluster: Cluster) => Promised;
 
 const yesIf = (holds: boolean): Promised => (holds ? "yes" : "no");
 
-/** One primary at a time, for certain: its epoch fences it, or nobody is ever promoted. */
+/** At most one primary is active: either the old one is fenced or there is no failover. */
 const hasOneVoice = ({ mode, fencing, failover }: Cluster) =>
   mode === "consensus" ||
   mode === "single" ||
   (mode === "active-passive" &&
     (failover === "none" || (fencing.includes("epoch") && fencing.includes("lease-request"))));
 
-/** Nothing acknowledged is gone after a failover. */
+/** No acknowledged write is lost in a failover. */
 export const keepsWhatItAcknowledged = ({ mode, ack, sync, failover }: Cluster) =>
   mode === "consensus" ||
   (ack !== "off" && (mode === "single" || failover === "none")) ||
@@ -35,15 +35,15 @@ const isLinearizable = (cluster: Cluster) =>
   readsAtThePrimary(cluster) &&
   (cluster.mode !== "consensus" || cluster.raft.reads === "read-index");
 
-/** One history that nothing leaves again, and readers who wait until their site has what they have seen of it. */
+/** The committed log is never rolled back, and reads wait for their site to reach the session token. */
 const keepsSessions = ({ mode, readFrom }: Cluster) => mode === "consensus" && readFrom === "token";
 
-/** What every linearizable cluster keeps as well. */
+/** A property implied by linearizability. */
 const followsFromOrder: Row = (cluster) => yesIf(isLinearizable(cluster));
 
 /**
- * A guarantee that sessions carry along as a token. By wall clocks a session's own later write may lose
- * to its earlier one, whatever its token says.
+ * A guarantee enforced by session tokens. Under wall-clock last-write-wins, a session's later write can still lose to
+ * its earlier one.
  */
 const followsFromToken =
   (guarantee: Cluster["session"][number]): Row =>
@@ -56,9 +56,9 @@ const followsFromToken =
   };
 
 /**
- * What each point of the axes promises, for the class's matrix of promised and broken, and for the
- * verdict `not-promised`, which stands only where a property has no meaning: no primary is split where
- * every site is one, and a cold standby holds nothing to compare until it is promoted.
+ * What each configuration guarantees. Feeds the class's guarantee matrix and the `not-promised` verdict, which marks
+ * inapplicable properties: split brain when every site writes, and convergence with a cold standby, which has no data
+ * until promoted.
  */
 export const promises: Readonly<Record<CheckName, Row>> = {
   linearizable: followsFromOrder,
@@ -76,8 +76,8 @@ export const promises: Readonly<Record<CheckName, Row>> = {
 };
 
 /**
- * A cluster promises nothing of what was done under the configuration before it: before the last order to change,
- * or by a site that still had the data of an earlier generation.
+ * Matches operations that the current guarantees do not cover: those issued before the last reconfiguration, or
+ * served by a site still on an earlier generation.
  */
 export function beforeLastChange(events: readonly TraceEvent[]): (op: ReportOp) => boolean {
   const order = events.findLast((event) => event.kind === "fault" && event.verb === "configure");

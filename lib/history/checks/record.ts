@@ -6,8 +6,8 @@ import { isArrival, isCompletion, isRead } from "../outcomes";
 import type { Contradiction } from "./finding";
 
 /**
- * One operation as the checks see it. Every write has an id of its own and every
- * read tells the id of the write it saw, which is what makes most checks cheap.
+ * An operation normalised for the checkers. Writes have unique ids and each read names the write it saw, which makes
+ * most checks cheap.
  */
 export type CheckOp = {
   readonly id: string;
@@ -24,7 +24,7 @@ export type CheckOp = {
   readonly ret: number;
 };
 
-/** A history as the checks see it: in the order of the calls. */
+/** Operations in invocation order. */
 export type History = {
   readonly ops: readonly CheckOp[];
   /** Ids of writes that certainly did not happen. */
@@ -32,12 +32,10 @@ export type History = {
 };
 
 /**
- * Leaves out what proves nothing: failed operations, and reads whose outcome is unknown. A write whose
- * outcome is unknown may have taken effect at any later time, or never. An acknowledged deletion that
- * found nothing is a read of that nothing.
+ * Builds a history without failed operations and reads of unknown outcome. A write of unknown outcome may take effect
+ * at any later time, or never. An acknowledged delete of an absent key counts as a read.
  *
- * `errMs` widens the interval of an operation by how well its client's clock was known, so that a
- * precedence in the record is one in truth.
+ * Each interval is widened by its clock error, `errMs`, so that every recorded precedence is real.
  */
 export function historyOf(reported: readonly ReportOp[], errMs: (id: string) => number = () => 0): History {
   const failed = new Set<string>();
@@ -54,8 +52,8 @@ export function historyOf(reported: readonly ReportOp[], errMs: (id: string) => 
 }
 
 /**
- * A tab may close before it has told of its last write, and its trace may be late. A write that only other sites tell of
- * was asked for at some time, with an outcome unknown. A read of a city's write that nobody has told of proves nothing.
+ * Compensates for late or missing traces, such as a closed tab's. Adds writes that only other sites reported, with an
+ * unknown outcome, and drops reads of writes that no site has reported.
  */
 export function withUntold(ops: readonly ReportOp[], events: readonly TraceEvent[]): readonly ReportOp[] {
   const known = new Set(ops.map(({ id }) => id));
@@ -65,7 +63,7 @@ export function withUntold(ops: readonly ReportOp[], events: readonly TraceEvent
     if (!isArrival(event) || known.has(event.op)) continue;
     const { op: id, f, key, arg } = event;
     known.add(id);
-    // After the last that its city has told; else it is older than the trace.
+    // It was issued after its site's last reported event, or else predates the trace.
     const sinceMs = lastToldMs.get(cityIn(id)) ?? 0;
     const callMs = sinceMs <= event.atMs ? sinceMs : 0;
     untold.push({
@@ -99,14 +97,14 @@ function checkOp(op: ReportOp, errMs: number): CheckOp {
 }
 
 /**
- * Tombstones are forgotten some day: a read of nothing, by no known write, of a key that was deleted
- * may have seen that deletion or the initial state. It is no evidence for either.
+ * Tombstones are eventually collected, so a versionless read of a deleted key may have seen either the deletion or
+ * the initial state.
  */
 function isNothingKnown(op: CheckOp, deleted: ReadonlyMap<string, number>): boolean {
   return op.isRead && op.version === null && (deleted.get(op.key) ?? Number.POSITIVE_INFINITY) < op.ret;
 }
 
-/** How well the clock behind each operation was known, from the events of its client. */
+/** The clock error bound of each operation. */
 export function clockErrors(events: readonly TraceEvent[]): (id: string) => number {
   const errors = new Map<string, number>();
   for (const event of events) {
@@ -117,12 +115,11 @@ export function clockErrors(events: readonly TraceEvent[]): (id: string) => numb
   return (id) => errors.get(id) ?? 0;
 }
 
-/** How an operation reads in a sentence: `alice:3 (get x)`. */
+/** Formats an operation, e.g. `alice:3 (get x)`. */
 export function named(op: CheckOp): string {
   return `${op.id} (${op.f} ${op.key})`;
 }
 
-/** How a version reads in a sentence. */
 export function versionName(version: string | null): string {
   return version === null ? "the initial state" : `the write ${version}`;
 }
@@ -138,7 +135,7 @@ export function byKey(ops: readonly CheckOp[]): ReadonlyMap<string, readonly Che
   return keys;
 }
 
-/** A read that returned a write of which its client had been told that it certainly did not happen. */
+/** Finds a read that returned a rejected write. */
 export function abortedRead({ ops, failed }: History): (Contradiction & { readonly key: string }) | null {
   const read = ops.find((op) => op.isRead && op.version !== null && failed.has(op.version));
   if (read === undefined || read.version === null) return null;
@@ -149,7 +146,7 @@ export function abortedRead({ ops, failed }: History): (Contradiction & { readon
   };
 }
 
-/** A read that returned values side by side: in any one order of the writes, the later one had replaced the other. */
+/** Finds a read that returned siblings, which no total order of the writes can explain. */
 export function siblingsRead({ ops }: History): (Contradiction & { readonly key: string }) | null {
   const read = ops.find((op) => op.isRead && valuesIn(op.value) !== null);
   if (read === undefined) return null;

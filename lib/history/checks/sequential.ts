@@ -8,11 +8,10 @@ import { byKey, type CheckOp, type History, siblingsRead } from "./record";
 import type { VersionOrder } from "./version-order";
 
 /**
- * Sequential consistency (Lamport): one order of all operations, of all keys together, that keeps to the
- * order inside every session. It is not local and NP-complete even with unique versions, so it is asked
- * in layers, the cheap ones first: what is linearizable is sequential; what is not
- * causally convergent is not; an acyclic graph over the cluster's own order of versions is an order; at
- * last a search over the interleavings, for at most `budget` steps.
+ * Sequential consistency (Lamport): one total order across all keys respects every session's order. It is non-local
+ * and NP-complete even with unique versions, so cheap tests come first: linearizability implies it, a causal
+ * convergence violation refutes it, and an acyclic graph over the cluster's version order proves it. Otherwise
+ * interleavings are searched for up to `budget` steps.
  */
 export function checkSequential(
   history: History,
@@ -30,7 +29,7 @@ export function checkSequential(
   if (convergent.verdict === "violated") return { ...convergent, steps };
   const read = new Set(history.ops.filter((op) => op.isRead).map((op) => op.version));
   const isBlind = !history.ops.some(buildsOnWhatItFound);
-  // What may never have happened and nobody saw can be left out where nothing builds on it.
+  // If all writes are blind, unread writes with an unknown outcome can be dropped.
   const ops = history.ops.filter(
     (op) => !isBlind || op.ret !== Number.POSITIVE_INFINITY || read.has(op.version),
   );
@@ -54,8 +53,8 @@ export function checkSequential(
 }
 
 /**
- * True when a session called at the very time of its last answer. In real time the two are concurrent,
- * in its session they are not: then a linearizable history need not be a sequential one.
+ * True if a session made a call at the instant of its previous response. The two are concurrent in real time but
+ * ordered in the session, so linearizability does not imply sequential consistency.
  */
 function touches(ops: readonly CheckOp[]): boolean {
   const { before } = sessionOrderOf(ops);
@@ -109,7 +108,7 @@ function linkVersions(
   }
 }
 
-/** By the log where all are in it; else by when they were called, as good a guess as any. */
+/** Log order if every write has a position, otherwise invocation order as a guess. */
 function inOrder(writes: readonly CheckOp[], order: VersionOrder): readonly CheckOp[] {
   const placed = writes.flatMap((write) => {
     const place = order.placeOf(write.id);

@@ -18,10 +18,10 @@ export type Guarantee = Extract<
 >;
 
 /**
- * A guarantee as data (Terry et al. 1994, over what others see). A session's own operations of kind
- * `own` are a floor under its later operations of kind `binds`. With `inherits`, whoever reads a write
- * takes over, as a floor under its later reads, what the write's session had done before it. `isOrder`:
- * the guarantee itself puts the operations of the floor in order, so that the last one stands for all.
+ * A session guarantee as data (Terry et al. 1994, as clients observe it). A session's operations of kind `own` set a
+ * lower bound (floor) for its later operations of kind `binds`. With `inherits`, reading a write also adopts the
+ * earlier floors of the writer's session. With `isOrder`, the guarantee orders the floors, so the latest subsumes the
+ * rest.
  */
 type Rule = {
   readonly own: "read" | "write";
@@ -53,10 +53,10 @@ const rules: Readonly<Record<Guarantee, Rule>> = {
 /** A version that later operations of a session must not fall below, and the operation it comes from. */
 type Floor = { readonly version: string; readonly from: CheckOp };
 
-/** What a session's later operations must not fall below, key by key. */
+/** A session's lower bounds, per key. */
 type Floors = {
   readonly raise: (from: CheckOp) => void;
-  /** Demands that an operation falls below none; gives the contradiction if that alone is one. */
+  /** Constrains an operation to respect every floor. Returns an immediate contradiction, if any. */
   readonly demand: (op: CheckOp) => Contradiction | null;
 };
 
@@ -68,12 +68,12 @@ type Walk = {
   readonly constraints: Constraints;
 };
 
-/** Open demands that are worth a search; a cluster that tells the order of its versions leaves none. */
+/** The limit on undecided constraints. A cluster that reports its version order leaves none. */
 const openDemands = 500_000;
 
 /**
- * One session guarantee, as clients could observe it: violated exactly when no order of the versions of
- * a key that agrees with what the cluster said of it explains every read.
+ * Checks one session guarantee. It is violated exactly when no version order consistent with the cluster's reported
+ * order explains every read.
  */
 export function checkGuarantee(guarantee: Guarantee, history: History, order: VersionOrder): Finding {
   const rule = rules[guarantee];
@@ -116,7 +116,7 @@ function walkSession(walk: Walk, { events }: SessionLog): Contradiction | null {
   return null;
 }
 
-/** Takes over what the session of the write behind `read` had done before that write, as far as is new. */
+/** Adopts any new floors that the writer's session had set before the write that `read` saw. */
 function inherit(
   { rule, logs, writes }: Walk,
   floors: Floors,
@@ -138,10 +138,10 @@ function floorsOf(walk: Walk): Floors {
   return walk.order.isSilent && !walk.rule.isOrder ? allFloors(walk) : highestFloors(walk);
 }
 
-/** Where an order is known, few floors are not below another one. */
+/** With a known version order, only the few maximal floors need to be stored. */
 function highestFloors({ rule, order, constraints }: Walk): Floors {
   const highest = new Map<string, readonly Floor[]>();
-  // A clock may put a write before what its author had seen: such a pair is in no order, and both stay.
+  // Clock skew can order a write before one that it saw. Such a pair is unordered, so both are retained.
   const isSurelyBefore = (a: string, b: string) => order.isBefore(a, b) && !order.isBefore(b, a);
   return {
     raise(from) {
@@ -169,7 +169,7 @@ function highestFloors({ rule, order, constraints }: Walk): Floors {
 
 type KeyFloors = { readonly line: Line; readonly places: Map<string, number>; readonly all: Floor[] };
 
-/** Where nothing is known of the order every version is a floor, and what is demanded is demanded of all at once. */
+/** Without a known version order every version is a floor, so range constraints are used. */
 function allFloors({ constraints }: Walk): Floors {
   const keys = new Map<string, KeyFloors>();
   return {
@@ -209,21 +209,21 @@ function sentence(op: CheckOp, version: string, from: CheckOp): string {
     : `${named(op)} ${did}, although session ${op.session} had seen what ${from.session} did after it had ${had}.`;
 }
 
-/** One session's operations as its client lived through them. */
+/** One session's operations from its client's point of view. */
 type SessionLog = {
-  /** Calls and answers in order; an operation of unknown outcome never gets its answer. */
+  /** Invocations and responses in order. An operation of unknown outcome has no response. */
   readonly events: readonly { readonly isCall: boolean; readonly op: CheckOp }[];
-  /** The answered operations in the order of their answers. */
+  /** Completed operations in response order. */
   readonly answered: readonly CheckOp[];
 };
 
-/** All sessions, and for every operation how many answers its client had had when it called. */
+/** All sessions, and the number of responses that preceded each operation in its session. */
 type SessionLogs = {
   readonly sessions: ReadonlyMap<string, SessionLog>;
   readonly answersBefore: ReadonlyMap<CheckOp, number>;
 };
 
-/** Reads the sessions out of operations in the order of their calls. An answer at the time of a call comes first. */
+/** Groups operations, given in call order, by session. A response precedes a simultaneous call. */
 function sessionLogsOf(ops: readonly CheckOp[]): SessionLogs {
   const bySession = new Map<string, CheckOp[]>();
   for (const op of ops) {

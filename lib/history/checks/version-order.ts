@@ -5,19 +5,19 @@ import type { TraceEvent } from "../../protocol/trace";
 import type { Vector } from "../../protocol/vector";
 import { type Arrival, isArrival } from "../outcomes";
 
-/** What the cluster itself says of the order of the versions of a key. */
+/** The partial order of a key's versions, as reported by the cluster. */
 export type VersionOrder = {
-  /** True when `a` is known to come before `b`. Of two versions neither may be known to be first. */
+  /** True if `a` is known to precede `b`. */
   readonly isBefore: (a: string, b: string) => boolean;
-  /** True where nothing is known of any version. */
+  /** True if the cluster reported no versions. */
   readonly isSilent: boolean;
-  /** Known pairs, earlier first, that together with time say which order a cluster settled on. */
+  /** [loser, winner] pairs decided by the merge rule. */
   readonly settled: readonly (readonly [string, string])[];
-  /** Where a version stands in the log of a one-writer cluster; null where that is not known. */
+  /** A version's log position in a primary-replica cluster, or null if unknown. */
   readonly placeOf: (version: string) => Position | null;
 };
 
-/** Nothing is known: what clients saw must speak for itself. */
+/** The empty order, which leaves only client observations as evidence. */
 export const noOrder: VersionOrder = {
   isBefore: () => false,
   isSilent: true,
@@ -28,16 +28,16 @@ export const noOrder: VersionOrder = {
 type Version = {
   readonly place: Position | null;
   readonly shadow: Vector;
-  /** A write that was discarded and tried again stands in two places: nothing is known of its order. */
+  /** A discarded and retried write has two log positions, so its order is unknown. */
   hasMoved: boolean;
 };
 
-/** Rules that keep one of two concurrent writes, so that what a site shows is the later one by the rule. */
+/** Merge rules that keep one of two concurrent writes, and so define their order. */
 const choosing: ReadonlySet<string> = new Set(["lww", "lww-hlc"]);
 
 /**
- * The order in a trace. With one writer it is the place in the log. With many, a write comes after
- * what its author had seen, and after what it replaced where the two met under a rule that keeps one.
+ * Extracts the version order from a trace: log order with a single primary; otherwise causal order plus the outcomes
+ * of last-write-wins conflicts.
  */
 export function versionOrderOf(events: readonly TraceEvent[]): VersionOrder {
   const versions = new Map<string, Version>();
@@ -74,7 +74,7 @@ export function versionOrderOf(events: readonly TraceEvent[]): VersionOrder {
   };
 }
 
-/** Which of the two versions that met at a site gave way there; null where none did. */
+/** The [loser, winner] pair when a write arrives at a site, or null if neither lost. */
 function meeting({ op, over, shows }: Arrival): readonly [string, string] | null {
   if (over === null || shows === null || over === op) return null;
   return shows === op ? [over, op] : shows === over ? [op, over] : null;

@@ -1,14 +1,14 @@
 import { type Interned, intern } from "./interned";
 import type { Model, TimedOp } from "./model";
 
-/** How a search ended. `stuck` are the operation that no order admits, last, and those that left it no place. */
+/** `stuck` ends with the operation that cannot be linearized, preceded by those that block it. */
 export type SearchEnd = {
   readonly verdict: "holds" | "violated" | "unknown";
   readonly steps: number;
   readonly stuck: readonly string[];
 };
 
-/** One operation put into the order, and what undoes it. An eager one had no alternative. */
+/** An undo record for one linearized operation. An eager move is not a choice point. */
 type Move = { readonly op: number; readonly stateBefore: number; readonly isEager: boolean };
 
 type Search = {
@@ -23,7 +23,7 @@ type Search = {
   state: number;
   /** Completed operations that are not in the order yet. */
   left: number;
-  /** The longest order found, and the operation whose return it could not pass. */
+  /** The longest linearization found: its length, last moves and the operation whose return blocked it (`wall`). */
   longest: number;
   last: readonly number[];
   wall: number;
@@ -69,7 +69,7 @@ export function searchOrder<Op extends TimedOp, State>(
   return { verdict, steps, stuck: [...new Set(shown)].flatMap((op) => ops[op]?.id ?? []) };
 }
 
-/** What `stuck` says in a sentence, which calls the operations by these names. */
+/** Explains a violation, given the display names of the `stuck` operations. */
 export function stuckText(stuck: readonly string[]): string {
   const before = stuck.slice(0, -1).join(", ");
   const beside = before === "" ? "" : ` together with ${before}`;
@@ -100,7 +100,7 @@ function run(search: Search, budget: number): Pick<SearchEnd, "verdict" | "steps
   return { verdict: "holds", steps };
 }
 
-/** Puts `op` next into the order if its outcome fits, nobody is orphaned and the place is new. */
+/** Linearizes `op` if the model allows it, no operation is orphaned and the resulting configuration is unvisited. */
 function tryMove(search: Search, op: number): boolean {
   const { model, orphans } = search;
   const next = model.step(search.state, op);
@@ -112,7 +112,7 @@ function tryMove(search: Search, op: number): boolean {
   return false;
 }
 
-/** Lets every enabled read see the present state: nothing is gained by letting it wait. */
+/** Linearizes every enabled read that matches the current state, since delaying it never helps. */
 function readAll(search: Search): number {
   const { list, model, isPureRead } = search;
   let steps = 0;
@@ -121,7 +121,7 @@ function readAll(search: Search): number {
     steps += 1;
     if (isPureRead[op] !== 1 || model.step(search.state, op) !== search.state) continue;
     make(search, { op, stateBefore: search.state, isEager: true }, search.state);
-    // Its return may have been the wall: what lies behind is enabled now.
+    // Removing its return may have enabled later operations, so rescan.
     entry = 0;
   }
   return steps;
@@ -157,7 +157,7 @@ function undoToAChoice(search: Search): number | null {
   return null;
 }
 
-/** True when no earlier part of the search stood here: the same operations done, the same state. */
+/** Marks this configuration (linearized set and state) as visited. False if it already was. */
 function isNew({ seen, done, state }: Search): boolean {
   let from = 0;
   while (done[from] === 0xffffffff) from += 1;
@@ -180,7 +180,7 @@ function noteWall(search: Search, op: number): void {
   search.orphan = waitingFor(search, search.model.tokenOf(search.state));
 }
 
-/** The next completed operation that needs this token. The wall was not passed because of it, or of itself. */
+/** The next completed operation that needs this token, and so may have caused the dead end. */
 function waitingFor({ list, model, isPending }: Search, token: number): number {
   if (token < 0) return -1;
   for (let entry = list.next[0] as number, left = 1000; left > 0; left -= 1) {
@@ -196,15 +196,15 @@ function flip(bits: Uint32Array, i: number): void {
   bits[i >> 5] = (bits[i >> 5] as number) ^ (1 << (i & 31));
 }
 
-/** Knows, at every point of a search, who still needs what and who can still make it. */
+/** Counts the remaining consumers and producers of each token, for pruning. */
 type Orphans = {
   readonly take: (op: number) => void;
   readonly giveBack: (op: number) => void;
-  /** True when going from one state to another leaves a completed operation without what it needs, for good. */
+  /** True if the transition destroys a token that a completed operation needs and nothing can produce again. */
   readonly leaves: (from: number, to: number) => boolean;
 };
 
-/** Counts over one history. An operation of unknown outcome may make something, but needs nothing. */
+/** An operation of unknown outcome may produce a token but never needs one. */
 function createOrphans({ needs, makes, tokens, tokenOf }: Interned, isPending: Uint8Array): Orphans {
   const needed = new Int32Array(tokens);
   const makers = new Int32Array(tokens);

@@ -9,36 +9,36 @@ import { type EventOf, siteOf } from "../outcomes";
 import type { Write } from "../writes/write";
 import { type Absence, type Absences, intendedFault } from "./absences";
 
-/** What one side of a cut network saved while it was cut. */
+/** The writes that one side acknowledged during a partition. */
 export type SideSaved = Side & {
   readonly saved: number;
-  /** When the last of them was saved; null where none was. */
+  /** The time of the last acknowledgement, if any. */
   readonly lastMs: number | null;
 };
 
-/** One time in which the network was cut; `healedMs` is null while it is. */
+/** One network partition. `healedMs` is null while it lasts. */
 export type Cut = {
   readonly sinceMs: number;
   readonly healedMs: number | null;
   readonly sides: readonly SideSaved[];
 };
 
-/** Follows the faults of a pod, and who saves what on which side of them. */
+/** Tracks a pod's faults and the writes acknowledged on each side of a partition. */
 export type Cuts = {
   readonly add: (event: TraceEvent) => void;
-  /** A site has saved a write. */
+  /** Records an acknowledged write. */
   readonly saved: (servedBy: string, atMs: number) => void;
-  /** Null while the network is whole. */
+  /** The current partition, if any. */
   readonly now: () => Cut | null;
-  /** The current or last partition. A site that saved writes while it was unreachable is a side of its own. */
+  /** The current or last partition. A site that acknowledged writes while unreachable is a side of its own. */
   readonly latest: () => Cut | null;
-  /** Every site whose clock has been ahead, and how far at most, ms. */
+  /** Every site whose clock has been ahead, with its maximum skew in ms. */
   readonly fast: () => ReadonlyMap<SiteId, number>;
   /** Every site whose clock has been behind. */
   readonly slow: () => ReadonlySet<SiteId>;
   /** Every site that was crashed or frozen on purpose. */
   readonly gone: () => readonly SiteId[];
-  /** By how much injected delays may lengthen an answer now, in ms. */
+  /** The response time that injected delays may currently add. */
   readonly slowedMs: () => number;
 };
 
@@ -48,7 +48,6 @@ type Saved = { readonly count: number; readonly lastMs: number };
 const sameIncidentMs = 30_000;
 const maxSavesPerSite = 5_000;
 
-/** Begins with a whole network between `cities`. */
 export function createCuts(cities: readonly City[], absences: Absences["all"]): Cuts {
   const ids = cities.map(({ id }) => id);
   let faults: FaultState = noFaults;
@@ -63,7 +62,7 @@ export function createCuts(cities: readonly City[], absences: Absences["all"]): 
 
   /** The faults behind the last partition, before its sites began to reconnect one by one. */
   let widest = { faults, sides };
-  /** When each site saved its latest writes. Absences are known too late to count them as they come. */
+  /** Recent acknowledgement times per site. Stored because absences are detected only afterwards. */
   const saveTimes = new Map<string, number[]>(ids.map((id) => [id, []]));
 
   function follow(next: FaultState, { atMs, verb }: EventOf<"fault">): void {
@@ -129,7 +128,7 @@ export function createCuts(cities: readonly City[], absences: Absences["all"]): 
     saved(servedBy, atMs) {
       const times = saveTimes.get(servedBy) ?? [];
       if (times.push(atMs) > maxSavesPerSite) times.shift();
-      // By its time, not by its turn: live, a site's trace comes up to a second after the faults.
+      // Use the timestamp, not arrival order: a live site's trace lags the faults by up to a second.
       if (sinceMs === null || atMs < sinceMs || (healedMs !== null && atMs >= healedMs)) return;
       const { count, lastMs } = savedAt.get(servedBy) ?? { count: 0, lastMs: atMs };
       savedAt.set(servedBy, { count: count + 1, lastMs: Math.max(lastMs, atMs) });
@@ -175,7 +174,7 @@ export function sideOf<On extends Side>(
 
 type Made = Pick<Write, "author" | "atMs">;
 
-/** Whether a cut lay between two writes: they were made on different sides, and neither both before it nor both after. */
+/** True if two writes were made on different sides, and neither both before nor both after the partition. */
 export function keptApart(cut: Cut | null, a: Made, b: Made): boolean {
   const [here, there] = [sideOf(cut, a.author ?? ""), sideOf(cut, b.author ?? "")];
   if (cut === null || here === undefined || there === undefined || here === there) return false;

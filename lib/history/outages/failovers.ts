@@ -6,16 +6,16 @@ import type { SiteId } from "../../protocol/ids";
 import type { TraceEvent } from "../../protocol/trace";
 import { siteOf } from "../outcomes";
 
-/** A failover, and whether the site it deposed had really gone. */
+/** `isFalse` marks a false positive: the deposed primary was healthy. */
 export type JudgedFailover = Failover & { readonly isFalse: boolean };
 
 /**
- * Every failover; one is false when the fault log knows of nothing that had taken the old primary from the others
- * (A14): it had not crashed, was not frozen, and still reached more than half of them.
+ * Lists all failovers. One is false (A14) if the fault log shows that the old primary had not crashed, was not paused
+ * and was not in a minority.
  */
 export function failoversOf(events: readonly TraceEvent[]): readonly JudgedFailover[] {
   const watch = createFailoverWatch();
-  /** Primaries that crashed during their reign: replacing one is no false failover, even if it was back by then. */
+  /** Primaries that crashed during their epoch. Replacing one is justified even if it has restarted. */
   const fallen = new Set<string>();
   let epoch = -1;
   const faultsBefore = followFaults(events);
@@ -34,7 +34,7 @@ export function failoversOf(events: readonly TraceEvent[]): readonly JudgedFailo
   return found;
 }
 
-/** Tells the faults in force before the event `end`. Asked where there was a failover, which in most runs is nowhere. */
+/** Returns a lookup of the faults in force before event `end`. Lazy, because most runs have no failover. */
 function followFaults(events: readonly TraceEvent[]): (end: number) => FaultState {
   let faults: FaultState = noFaults;
   let members: readonly SiteId[] = [];
@@ -49,14 +49,14 @@ function followFaults(events: readonly TraceEvent[]): (end: number) => FaultStat
   };
 }
 
-/** Frozen, or cut off with no more than half of the others. */
+/** True if the site is paused, or partitioned into a side without a majority. */
 function isAway(site: string, faults: FaultState, members: readonly SiteId[]): boolean {
   const own = partsOf(faults, members).find((part) => part.some((each) => each === site));
   const isCutOff = own !== undefined && own.length < members.length && 2 * own.length <= members.length;
   return isCutOff || siteCondition(faults, site as SiteId).paused;
 }
 
-/** One change of primary that nobody asked for. */
+/** An automatic change of primary. */
 type Failover = {
   readonly atMs: number;
   readonly from: string;
@@ -66,15 +66,14 @@ type Failover = {
 
 /** Finds failovers in the coordinator's views, one event at a time. */
 type FailoverWatch = {
-  /** Takes the next event; returns the failover it is, if it is one. */
+  /** Returns the failover that this event represents, if any. */
   readonly add: (event: TraceEvent) => Failover | null;
 };
 
-/** Starts before the first view. */
 export function createFailoverWatch(): FailoverWatch {
   let primary: string | null = null;
   let epoch = -1;
-  /** An operator asked for this site to become primary: the view that does so is no failover. */
+  /** The target of a manual promotion, which does not count as a failover. */
   let asked: string | null = null;
 
   return {

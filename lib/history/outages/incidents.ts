@@ -5,14 +5,14 @@ import { type EventOf, isRead, isServed, siteOf } from "../outcomes";
 import type { JudgedFailover } from "./failovers";
 
 type Fault = EventOf<"fault">;
-/** Writes of one session that were served and then were not: the last that was, the first that was not. */
+/** The point at which a session's writes began to fail: its last success and first failure. */
 type Break = {
   readonly session: string;
   readonly before: ReportOp;
   readonly first: ReportOp;
 };
 
-/** What an incident is made from; `lost` names the acknowledged writes that are gone in the end. */
+/** `lost` holds the ids of the lost acknowledged writes. */
 export type Evidence = {
   readonly events: readonly TraceEvent[];
   readonly ops: readonly ReportOp[];
@@ -23,8 +23,8 @@ export type Evidence = {
 };
 
 /**
- * The faults after which writes that were succeeding no longer did, and the failovers that faults
- * led to while clients were writing. RTO runs from the fault to the first write served after it.
+ * Lists the faults that interrupted writes, or caused a failover while clients were writing. RTO runs from the fault
+ * to the first write served after it.
  */
 export function incidentsOf(evidence: Evidence): readonly Incident[] {
   const faults = evidence.events.filter(
@@ -47,7 +47,7 @@ export function incidentsOf(evidence: Evidence): readonly Incident[] {
   });
 }
 
-/** A lost write belongs to the failover that left its reign behind, else to the incident it fell into. */
+/** Attributes a lost write to the failover that ended its epoch, or else to the incident during which it completed. */
 function ownerOf(op: ReportOp, opened: readonly Found[]): Found | undefined {
   const byReign = opened.find(({ failover }) => failover !== null && failover.epoch > op.epoch);
   return byReign ?? opened.findLast(({ fault }) => fault.atMs <= (op.retMs ?? op.callMs)) ?? opened[0];
@@ -116,7 +116,7 @@ function ackedMs(op: ReportOp): number {
   return op.retMs ?? op.callMs;
 }
 
-/** After a failover, the first write of the new reign; else the first write of a session that had failed. */
+/** True for a successful write in the new epoch or, without a failover, by an interrupted session. */
 function isRecovery(
   op: ReportOp,
   breaks: readonly Break[],
@@ -156,7 +156,7 @@ function phases(events: readonly TraceEvent[], fault: Fault, failover: JudgedFai
   };
 }
 
-/** A client's request reaches `site`: asked there, forwarded by another site, or sent by the edge. */
+/** True if a request reaches `site`, whether directly, forwarded or from the edge. */
 function isRequestAt(event: TraceEvent, site: string): boolean {
   if (event.kind === "invoke") return event.site === site;
   return event.kind === "recv" && event.to === site && /^(forward|client)( |$)/.test(event.msg);

@@ -1,16 +1,16 @@
 import type { Quantiles } from "../../protocol/report";
 
-/** How long things took, whole milliseconds, however many there were. */
+/** A latency histogram with 1 ms buckets. */
 type Latencies = {
   readonly add: (ms: number) => void;
-  /** The value that this share of all did not exceed; null before the first. */
+  /** Null if there are no samples. */
   readonly quantile: (share: number) => number | null;
 };
 
-/** Longer than any client waits: what takes longer counts as this. */
+/** Samples are clamped to this, which exceeds every client timeout. */
 const longestMs = 60_000;
 
-/** Counts by millisecond, so that neither memory nor a reading grows with a run. */
+/** Memory and query cost are bounded regardless of the length of the run. */
 export function createLatencies(): Latencies {
   const counts = new Map<number, number>();
   let n = 0;
@@ -31,7 +31,7 @@ export function createLatencies(): Latencies {
   };
 }
 
-/** Order statistics by the nearest rank: values that were measured, never a mean of two. */
+/** Nearest-rank quantiles, without interpolation. */
 export function quantilesOf(sample: readonly number[]): Quantiles {
   const sorted = new Float64Array(sample).sort();
   const at = (percent: number) => sorted[Math.max(0, Math.ceil((sorted.length * percent) / 100) - 1)] ?? null;

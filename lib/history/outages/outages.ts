@@ -6,14 +6,13 @@ import { type EventOf, isRead } from "../outcomes";
 import type { Interval } from "./availability";
 import { createServedClients } from "./served-clients";
 
-/** Times in which no site could save a write, whether anybody tried or not. */
+/** Periods in which no site could acknowledge a write, whether or not a client tried. */
 export type Outages = {
   readonly add: (event: TraceEvent) => void;
-  /** A client's write has ended, at whatever site. */
+  /** Records a completed write. */
   readonly ended: (write: Ended) => void;
-  /** The outage under way or the last one; null before the first. */
+  /** The current or most recent outage. */
   readonly latest: (nowMs: number) => Outage | null;
-  /** The longest of all. */
   readonly longest: (nowMs: number) => Outage | null;
   /** Every outage in the trace, including one that has not ended. */
   readonly intervals: (nowMs: number) => readonly Interval[];
@@ -22,24 +21,21 @@ export type Outages = {
   readonly recall: (outage: Outage) => void;
 };
 
-/** A gap between saved writes is an outage only from this length on, in ms: people pause between two votes. */
+/** The shortest gap between acknowledged writes that counts as an outage. Clients pause between writes. */
 export const noticeableMs = 500;
-/**
- * A write that is unanswered for this long beyond the usual latency counts as refused: a frozen site
- * sends no refusals. In ms.
- */
+/** A write pending this long beyond the usual latency counts as failed, since a paused site sends no errors. */
 const hangingMs = 1000;
 
 /**
- * Starts before the first write. `open` are the operations without an answer, `usualMs` is what a saved write
- * takes. Where the coordinator says whether some site can save a write, its word counts: on one side of a cut
- * writes may be refused while the other goes on. Without it, what clients meet is all there is to go by.
+ * `open` lists pending operations and `usualMs` is the typical write latency. The coordinator's report of whether any
+ * site can write takes precedence, because one side of a partition may fail while the other works. Without it,
+ * outages are inferred from client results.
  */
 export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: () => number): Outages {
-  /** Since when nothing is saved: the last saved write, or before the first one that was asked for in vain. */
+  /** Start of the current gap: the last acknowledged write or, before any, the first failed call. */
   let sinceMs: number | null = null;
   let savedMs: number | null = null;
-  /** Null where nobody has said. */
+  /** Null until the coordinator has reported. */
   let canWrite: boolean | null = null;
   let failed = 0;
   const served = createServedClients(open);
@@ -97,7 +93,7 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
   function onRefused({ call }: Ended): void {
     sinceMs ??= call.atMs;
     if (call.atMs >= sinceMs) failed += 1;
-    // A call of the outage that times out after its end belongs to it all the same.
+    // A call made during the outage counts towards it even if it times out afterwards.
     else if (latest !== null && latest.firstOkMs === sinceMs && call.atMs >= latest.lastOkMs) {
       const isLongest = longest === latest;
       latest = { ...latest, failed: latest.failed + 1 };
@@ -139,7 +135,7 @@ function longerOf(a: Outage | null, b: Outage | null, nowMs: number): Outage | n
   return lengthOf(b, nowMs) > lengthOf(a, nowMs) ? b : a;
 }
 
-/** How long an outage was, or has been. */
+/** An outage's duration so far. */
 export function lengthOf({ lastOkMs, firstOkMs }: Outage, nowMs: number): number {
   return (firstOkMs ?? nowMs) - lastOkMs;
 }

@@ -3,7 +3,7 @@ import type { ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import { type Arrival, isRead } from "../outcomes";
 
-/** Two acknowledgements that one primary at a time could not have given. */
+/** Two acknowledgements that prove overlapping primaries. */
 type SplitBrain = {
   /** The first acknowledgement of the newer epoch. */
   readonly newer: ReportOp;
@@ -13,9 +13,8 @@ type SplitBrain = {
 };
 
 /**
- * From the first acknowledgement of a newer epoch to the last of an older one, 0 if that is never
- * negative: how long two primaries acknowledged writes at once. Where every site is a primary there
- * is nothing to split.
+ * How long two primaries acknowledged writes at once: from a newer epoch's first acknowledgement to an older one's
+ * last. 0 if they never overlapped, or if every site accepts writes.
  */
 export function splitBrainMs(events: readonly TraceEvent[], ops: readonly ReportOp[]): number {
   // Where one site acknowledged every write there was no split brain.
@@ -25,10 +24,10 @@ export function splitBrainMs(events: readonly TraceEvent[], ops: readonly Report
   return splitBrainOf(acknowledgements(events, ops))?.ms ?? 0;
 }
 
-/** A write of a one-writer cluster, and when its primary acknowledged it. */
+/** A write in a primary-replica cluster, and when the primary acknowledged it. */
 export type Acknowledgement = { readonly op: ReportOp; readonly atMs: number };
 
-/** Every acknowledgement that a single primary gave. */
+/** All acknowledgements from epochs with a single primary. */
 export function acknowledgements(
   events: readonly TraceEvent[],
   ops: readonly ReportOp[],
@@ -46,8 +45,8 @@ export function acknowledgements(
 }
 
 /**
- * The longest time for which two reigns acknowledged at once; null if never. Where sites decide among
- * themselves two of them can reign in one epoch: then the newer is the one that acknowledged first later.
+ * The longest overlap between two primaries, or null. Without a coordinator two may share an epoch; the one that
+ * began acknowledging later then counts as newer.
  */
 export function splitBrainOf(acked: readonly Acknowledgement[]): SplitBrain | null {
   const reigns = new Map<string, { first: Acknowledgement; last: Acknowledgement }>();
@@ -62,7 +61,7 @@ export function splitBrainOf(acked: readonly Acknowledgement[]): SplitBrain | nu
   let worst: SplitBrain | null = null;
   for (const { first: newer } of reigns.values()) {
     for (const { first, last: older } of reigns.values()) {
-      // Two reigns of one site do not count: an answer repeated in the second may be from the first.
+      // Ignore two tenures of one site: it may repeat a reply from the first during the second.
       if (older.op.servedBy === newer.op.servedBy) continue;
       const ms = older.atMs - newer.atMs;
       if (isOlder(first, newer) && ms > (worst?.ms ?? 0)) worst = { newer: newer.op, older: older.op, ms };
@@ -77,13 +76,16 @@ function isOlder(a: Acknowledgement, b: Acknowledgement): boolean {
   return (a.op.servedBy ?? "") < (b.op.servedBy ?? "");
 }
 
-/** When a primary took a write in: it answered no sooner, though the write may have been asked of the one before. */
+/**
+ * When each write was appended: a lower bound on its acknowledgement, even if it was first sent to an earlier
+ * primary.
+ */
 function acceptancesOf(events: readonly TraceEvent[]): ReadonlyMap<string, number> {
   const appends = events.filter((event): event is Arrival => event.kind === "append");
   return new Map(appends.map(({ site, op, atMs }) => [`${site} ${op}`, atMs]));
 }
 
-/** When a primary sent its answer off. A busy site traces no messages. */
+/** When each reply was sent. Incomplete, because a busy site traces no messages. */
 function answersOf(events: readonly TraceEvent[]): ReadonlyMap<string, number> {
   const sent = new Map<string, number>();
   for (const event of events) {
@@ -100,7 +102,7 @@ function isAnswer(msg: string): boolean {
   return msg.startsWith("reply ") || msg.startsWith("forward-reply ");
 }
 
-/** By the epoch, not the time: one of many writers that is cut off from a change of system is still no primary. */
+/** Decides by epoch, not time: an active-active site that missed a reconfiguration is not a rival primary. */
 function manyWriterEpochs(events: readonly TraceEvent[]): (epoch: number) => boolean {
   const views = events.filter((event) => event.kind === "view");
   return (epoch) => everySiteWrites(views.findLast((view) => view.epoch <= epoch)?.mode ?? "single");

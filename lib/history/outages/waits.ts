@@ -5,14 +5,14 @@ import { type EventOf, isRead, isServed } from "../outcomes";
 import { availabilityIn, type Interval } from "./availability";
 import { noticeableMs } from "./outages";
 
-/** A time in which the people of one city asked for writes and had none saved, nor heard that a seat is taken. */
+/** A period in which one city's clients tried to write and got neither a success nor an application error. */
 export type Wait = { readonly site: SiteId; readonly fromMs: number; readonly toMs: number };
 
-/** Follows, city by city, who asks and is not served. */
+/** Tracks write unavailability per city. */
 export type Waits = {
-  /** A client's write has ended. */
+  /** Records a completed write. */
   readonly ended: (write: Ended) => void;
-  /** The longest of all, the one under way included. */
+  /** Includes ongoing waits. */
   readonly longest: (nowMs: number) => Wait | null;
   /** Write availability in each of `steps` equal intervals up to now. */
   readonly served: (steps: number, nowMs: number, outages: readonly Interval[]) => readonly number[];
@@ -24,15 +24,15 @@ export type Waits = {
 const patienceMs = 5_000;
 
 type City = {
-  /** When a write of theirs was last served. */
+  /** When a write was last served. */
   servedMs: number;
-  /** Since when they ask in vain; null while they do not. */
+  /** Start of the current run of failed writes, or null. */
   sinceMs: number | null;
-  /** When they were last refused, or gave up. */
+  /** When a write last failed or timed out. */
   triedMs: number;
 };
 
-/** Starts before the first write. `open` are the operations without an answer, `usualMs` is what a saved write takes. */
+/** `open` lists pending operations and `usualMs` is the typical write latency. */
 export function createWaits(
   sites: readonly SiteId[],
   open: () => Iterable<EventOf<"invoke">>,
@@ -47,7 +47,7 @@ export function createWaits(
     return city;
   }
 
-  /** When they first asked for a write that is still open, since one was served. */
+  /** The start of the city's oldest pending write since `servedMs`. */
   function openSince(site: SiteId, servedMs: number): number {
     let firstMs = Number.POSITIVE_INFINITY;
     for (const call of open()) {
@@ -61,14 +61,14 @@ export function createWaits(
     if (toMs - fromMs >= noticeableMs) over.push({ site, fromMs, toMs });
   }
 
-  /** They had given up before they asked for this. */
+  /** Ends the city's wait if its clients had given up before this call. */
   function hadLeft(city: City, site: SiteId, calledMs: number): void {
     if (city.sinceMs === null || calledMs - city.triedMs <= patienceMs) return;
     close(site, city.sinceMs, city.triedMs);
     city.sinceMs = null;
   }
 
-  /** `graceMs`: for so long after a refusal people are taken to be waiting still. */
+  /** Clients count as waiting for `graceMs` after their last failure. */
   function underWay(nowMs: number, graceMs: number): readonly Wait[] {
     return [...cities].flatMap(([site, { servedMs, sinceMs, triedMs }]): Wait[] => {
       const openMs = openSince(site, servedMs);
@@ -78,7 +78,7 @@ export function createWaits(
     });
   }
 
-  /** A gap no longer than the usual latency of a write is no wait. */
+  /** Ignores gaps that normal write latency explains. */
   function all(nowMs: number, graceMs: number): readonly Wait[] {
     const leastMs = noticeableMs + usualMs();
     return [...over, ...underWay(nowMs, graceMs)].filter(({ fromMs, toMs }) => toMs - fromMs >= leastMs);
@@ -101,7 +101,7 @@ export function createWaits(
         city.triedMs = Math.max(city.triedMs, end.atMs);
       }
     },
-    // No grace: where they never ask again, a result would count up for seconds and then take them back.
+    // No grace period: if the clients never retry, the result would grow for seconds and then shrink.
     longest: (nowMs) =>
       all(nowMs, 0).reduce<Wait | null>(
         (longest, wait) => (longest === null || lengthOf(wait) > lengthOf(longest) ? wait : longest),
@@ -122,7 +122,7 @@ export function createWaits(
   };
 }
 
-/** Where nobody at all was served, no city was. */
+/** The worst downtime of any city, which is at least that of the cluster. */
 export function worstOf(
   wait: Wait | null,
   downMs: number,
@@ -138,9 +138,8 @@ function isGone({ site }: EventOf<"invoke">, error: string): boolean {
 const lengthOf = ({ fromMs, toMs }: Wait) => toMs - fromMs;
 
 /**
- * The city of a client; null where nobody says. Who writes at a site belongs there. Older traces name no homes: a
- * customer's session is named after its city, as in `lima.1`, and the world's own clients are numbered like the
- * sites that they live near.
+ * A client's home city, or null if unknown. A local client belongs to its site. Older traces have no `home`, so it is
+ * derived from the session name: `lima.1`, or `edge-N` for background traffic near the Nth site.
  */
 export function homeOf({ site, session, home }: EventOf<"invoke">, sites: readonly SiteId[]): SiteId | null {
   if (home !== undefined) return home;

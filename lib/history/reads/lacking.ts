@@ -9,13 +9,13 @@ import { createRecent, type Recent } from "../recent";
 import type { Write } from "../writes/write";
 import { canEmpty, carries, merges } from "../writes/write-kind";
 
-/** Finds reads that lacked writes which had been saved before they were asked, wherever that was. */
+/** Finds reads that missed a write acknowledged, at any site, before they began. */
 export type LackFinder = {
-  /** The next event, before anybody else takes it in. */
+  /** Must receive each event before the write log does. */
   readonly add: (event: TraceEvent) => void;
   readonly saved: (write: Ended) => void;
   readonly read: (read: Ended) => void;
-  /** Judges those of the last reads that can be judged at `nowMs`. */
+  /** Evaluates the pending reads that are decidable at `nowMs`. */
   readonly settle: (nowMs: number) => void;
 };
 
@@ -25,48 +25,41 @@ type Judged = Ended & { readonly missing: readonly string[] };
 
 const keysKept = 2_000;
 const readsKept = 2_000;
-/**
- * Saved writes remembered of each key. Older ones are not needed: a site that lacks one lacks its
- * author's newer ones too.
- */
+/** Older writes are not needed: a site that lacks one also lacks its author's newer ones. */
 const savedKept = 200;
-/** Of one site's reads at once. More come from a script, and are judged once: each event goes through all of them. */
+/** Per site, because every event scans the list. Only scripts exceed this; their extra reads are evaluated once. */
 const judgedAgainMost = 200;
 /** A site whose trace is silent for this long had nothing to report, in ms. */
 const silentMs = 2_000;
-/** After this long a read is judged even if nobody asks: a site that is only read from tells nothing all day. */
+/** Reads are evaluated after this long even without `settle`, since a site that only serves reads may never report. */
 const unaskedMs = 30_000;
 
 /**
- * A site answers its own client at once, so that such a read is judged by what was there when it was asked. Any
- * other is judged once its site's own account has come as far as the answer: live, the sites' traces arrive later
- * than the edge's. They also arrive later than each other's, so there a read is judged a second time, when all have
- * told what they had saved by then. `onJudged` is told which writes a read lacked, some of which may be lost by now;
- * its last word on a read counts.
+ * A local read is answered immediately, so it is compared with the site's state at invocation. A remote read waits
+ * until its site's trace reaches the response, because live site traces lag the edge's. They also lag each other, so
+ * live reads are re-evaluated once all sites have reported. `onJudged` receives the missed writes, which may since
+ * have been lost; its last call for a read is final.
  */
 export function createLackFinder(
   writeOf: (op: string) => Write | undefined,
   onJudged: (read: Ended, lacked: readonly string[]) => void,
 ): LackFinder {
   const saved = createRecent<string, Saved[]>(keysKept);
-  /** What a site lacked when its own client asked it. */
+  /** For each local read, the writes missing from its site at invocation. */
   const lackedAt = createRecent<string, readonly string[]>(readsKept);
-  /** By key, everything that those had seen who took something out of it. */
+  /** Per key, the merged version vectors of all removals. */
   const seenByRemovals = createRecent<string, Vector>(keysKept);
   /** By the site that served them. */
   const waiting = new Map<string, Ended[]>();
   const judgedOnce = new Map<string, Judged[]>();
-  /** At the earliest, when its last writes came to each site that is read from. */
+  /** Earliest possible arrival times of recent writes, for each site that serves reads. */
   const cameMs = new Map<string, Recent<string, number>>();
-  /**
-   * When each site last finished a rebuild. The trace does not say which writes a copy contains, so none that are
-   * older count as missing.
-   */
+  /** When each site last finished a full sync. The trace omits its contents, so no older write counts as missing. */
   const copiedMs = new Map<string, number>();
   const rebuilding = new Set<string>();
   let isQuorum = false;
   let lastMs = Number.NEGATIVE_INFINITY;
-  /** False as long as events come in the order of their times, as the simulator's do. */
+  /** Stays false in the simulator, whose events arrive in time order. */
   let isOutOfOrder = false;
 
   function judge(site: string, beforeMs: number): void {
@@ -88,7 +81,7 @@ export function createLackFinder(
     }
   }
 
-  /** Everybody has told what happened before that moment. */
+  /** Assumes that every site has reported up to `beforeMs`. */
   function judgeForGood(site: string, beforeMs: number): void {
     judge(site, beforeMs);
     judgeAgain(site, beforeMs);
@@ -98,7 +91,7 @@ export function createLackFinder(
     return missingAt(site, call, call.site === site ? call.atMs - call.errMs : end.atMs + end.errMs);
   }
 
-  /** What was saved of a key before a call, and had not reached a site by `untilMs`. */
+  /** Writes to the key, acknowledged before the call, that had not reached the site by `untilMs`. */
   function missingAt(site: string, call: Ended["call"], untilMs: number): readonly string[] {
     const since = copiedMs.get(site) ?? Number.NEGATIVE_INFINITY;
     const missing: string[] = [];
@@ -113,7 +106,7 @@ export function createLackFinder(
     return writeOf(op)?.holders.has(site) === false || (cameMs.get(site)?.get(op) ?? untilMs) > untilMs;
   }
 
-  /** Saved writes that a site has in its log and does not show: after a restart it waits to hear what is committed. */
+  /** Acknowledged writes that are logged but not applied, as when a restarted site awaits the commit index. */
   function heldBackFrom({ call, end }: Ended, site: string): readonly string[] {
     const version = end.kind === "ok" ? end.version : null;
     const shown = version === null ? (seenByRemovals.get(call.key) ?? {}) : writeOf(version)?.shadow;
@@ -129,7 +122,7 @@ export function createLackFinder(
     return held;
   }
 
-  /** Those of the writes missing at its site that the answer lacked. */
+  /** The subset of `missing` that the response did not reflect. */
   function lackedBy({ call, end }: Ended, site: string, missing: readonly string[]): readonly string[] {
     const version = end.kind === "ok" ? end.version : null;
     const shown = version === null ? undefined : writeOf(version);
@@ -141,14 +134,14 @@ export function createLackFinder(
     const isLacked = (op: string) => {
       const write = writeOf(op);
       if (write === undefined || op === version) return false;
-      // A frozen site may catch up before it answers, and a retried write may be there by another primary.
+      // A paused site may catch up before answering, and a retried write may have arrived through another primary.
       if (write.f === "add" && things.has(canonicalJson(write.arg))) return false;
-      // Another primary has carried it out again since: who holds that one says nothing of the first.
+      // Another primary has since re-executed it, so its holders say nothing about the first attempt.
       if (write.atMs - write.errMs > call.atMs + call.errMs) return false;
       if (shown === undefined) return true;
       const mayBeRemoved = covers(removed, write.shadow);
       if (isQuorum) return isLackedByQuorum(write, { shown, value: end.value, mayBeRemoved });
-      // A CRDT takes in parts in any order: that a site shows a later one says nothing of those before it.
+      // A CRDT applies updates in any order, so a later update does not imply the earlier ones.
       const isPart = merges(write.era?.rule ?? "", write) && carries(shown, write) && !mayBeRemoved;
       return !covers(shown.shadow, write.shadow) || (isPart && isAbsent(site, op, end.atMs + end.errMs));
     };
@@ -165,7 +158,7 @@ export function createLackFinder(
   }
 
   function onRole({ site, role, atMs }: EventOf<"role">): void {
-    // From here on the log of writes may no longer say what the site held then.
+    // After a role change, the write log may no longer reflect what the site held at the time of the read.
     judgeAgain(site, Number.POSITIVE_INFINITY);
     if (role === "rebuilding") rebuilding.add(site);
     else if (rebuilding.delete(site)) copiedMs.set(site, atMs);
@@ -174,7 +167,7 @@ export function createLackFinder(
   return {
     add(event) {
       const { site } = event;
-      // On a busy machine the clock of a site may be known to a tenth of a second and no better.
+      // On a busy machine the clock error can reach 100 ms.
       const earliestMs = event.atMs - event.errMs;
       isOutOfOrder ||= event.atMs < lastMs;
       lastMs = event.atMs;
@@ -200,7 +193,7 @@ export function createLackFinder(
       watch(servedBy);
       const reads = listIn(waiting, servedBy);
       reads.push(read);
-      // Many at once, since each time all are gone through.
+      // Batched, because each pass scans every pending read.
       if ((reads[0]?.end.atMs ?? atMs) < atMs - 2 * unaskedMs) judgeForGood(servedBy, atMs - unaskedMs);
     },
     settle(nowMs) {
@@ -209,16 +202,16 @@ export function createLackFinder(
   };
 }
 
-/** What a read was told; `mayBeRemoved`: somebody who had seen the write in question took something out of the key. */
+/** A read's result. `mayBeRemoved` means that a removal on the key had seen the write in question. */
 type Answer = { readonly shown: Write; readonly value: Json; readonly mayBeRemoved: boolean };
 
-/** That the coordinator of a quorum lacks a write says little: it answers with what all the members hold. */
+/** A quorum coordinator answers from its replicas, so what it lacks locally proves little. */
 function isLackedByQuorum(write: Write, { shown, value, mayBeRemoved }: Answer): boolean {
   if (covers(shown.shadow, write.shadow)) return false;
-  // Among siblings a deletion shows as nothing, and leaves those that its author had not read.
+  // Among siblings a deletion is invisible, and leaves the versions that its author had not read.
   if (write.f === "delete" && write.yieldedTo.has(shown.op)) return false;
   const wouldStandBeside = write.era?.rule.startsWith("siblings") === true && !mayBeRemoved;
-  // The version that is named is the latest: the others are behind it or beside it, seen or not.
+  // The response names only the newest version. Others are superseded or its siblings.
   return shown.wallMs < write.wallMs || (wouldStandBeside && valuesIn(value) === null);
 }
 
@@ -230,7 +223,7 @@ function listIn<Read>(bySite: Map<string, Read[]>, site: string): Read[] {
 
 const none: readonly never[] = [];
 
-/** Takes those of a site's reads out that had certainly ended before a moment. */
+/** Removes and returns a site's reads that certainly completed before `beforeMs`. */
 function takeEnded<Read extends Ended>(
   bySite: Map<string, Read[]>,
   site: string,

@@ -7,15 +7,15 @@ import type { Write, Writes } from "../writes/write";
 import { createWriteLog } from "../writes/write-log";
 import { createLackFinder, type LackFinder } from "./lacking";
 
-/** Reads that lacked a write which had been saved before they were asked, wherever that was. */
+/** Tracks reads that missed a write acknowledged, at any site, before they began. */
 export type StaleReads = Pick<LackFinder, "add" | "saved" | "read"> & {
-  /** How many there were; `nowMs` tells which of the last reads can be judged. */
+  /** Counts the stale reads that are decidable at `nowMs`. */
   readonly count: (nowMs: number) => number;
-  /** The first of them. */
+  /** The oldest retained stale reads, up to `maxListed`. */
   readonly reads: () => readonly StaleRead[];
 };
 
-/** A read, and a write that it should have known of. */
+/** A read and the write that it missed. */
 export type StaleRead = {
   readonly op: string;
   readonly missed: string;
@@ -27,12 +27,12 @@ export type StaleRead = {
 type Candidate = Omit<StaleRead, "missed"> & { readonly lacked: readonly string[] };
 
 const toldMost = 200;
-/** What became of a write is looked up again for so many of the last reads. */
+/** This many recent reads are re-evaluated as write outcomes change. */
 const candidatesKept = 2_000;
 
 /**
- * A read that lacked only writes which are lost is not stale, however late their loss shows. Counts the reads that
- * were called after `sinceMs`.
+ * Counts reads invoked after `sinceMs`. A read that missed only lost writes is not stale, however late the loss
+ * appears.
  */
 export function createStaleReads(
   writeOf: (op: string) => Write | undefined,
@@ -69,12 +69,12 @@ export function createStaleReads(
   };
 }
 
-/** What one reading of a trace tells of its writes, and of the reads that lacked some of them. */
+/** The writes and stale reads of a trace, collected in one pass. */
 type WritesAndReads = {
   readonly writes: Writes;
   /**
-   * Reads that lacked a write which had been saved before they were asked, wherever that was (A3). Lost writes do
-   * not count: what returned an older version then was a loss, not a late replica.
+   * Counts reads that missed a previously acknowledged write (A3). Missing a lost write is data loss rather than
+   * replica lag, and is excluded.
    */
   readonly staleReads: (fates: ReadonlyMap<string, Fate>) => number;
 };

@@ -11,22 +11,22 @@ import { homeOf } from "../outages/waits";
 import { type Arrival, type EventOf, isArrival, isCompletion, isDiskLoss, siteOf } from "../outcomes";
 import { isWhole } from "../writes/write-kind";
 
-/** A point on a line of time. */
+/** An event on a node's timeline. `e` is the node's event counter. */
 export type TimePoint = { readonly node: string; readonly atMs: number; readonly e: number };
 
-/** The few moments that matter of one operation. */
+/** The key events of one operation. */
 export type Life = {
   readonly op: string;
   readonly f: string;
-  /** The city of its client; where nobody says, the name of its session. */
+  /** The client's city, or its session name if the city is unknown. */
   readonly by: string;
   readonly asked: TimePoint | null;
-  /** Where a write was first taken in. */
+  /** Where the write was first appended. */
   readonly saved: TimePoint | null;
-  /** How many other sites ever had it. */
+  /** The number of other sites that applied it. */
   readonly copies: number;
   readonly answered: (TimePoint & { readonly vc: Vector }) | null;
-  /** Where a site no longer had it, nor a total that it was in, and everything that had led to that. */
+  /** The event at which a site lost the write, including any total that contained it. */
   readonly gone: (TimePoint & { readonly vc: Vector }) | null;
 };
 
@@ -36,7 +36,7 @@ type Lives = {
   readonly of: (op: string) => Life | null;
 };
 
-/** Starts before the first event; keeps what each operation is named in, and no copy of it. */
+/** Indexes events by operation, without copying them. */
 export function createLives(): Lives {
   const naming = new Map<string, TraceEvent[]>();
   const reigns: EventOf<"role">[] = [];
@@ -56,7 +56,7 @@ export function createLives(): Lives {
       atMs > saved.atMs && end !== undefined && isBefore(end, saved.position);
     const isItsDisk = (event: TraceEvent) =>
       event.atMs > saved.atMs && event.kind === "fault" && siteOf(event.fields) === saved.site;
-    // The coordinator of a quorum may hold no copy: then it is gone where one was.
+    // A quorum coordinator may not be a replica, so fall back to the sites that are.
     let hidden = values.withoutIt(saved);
     for (const event of events) if (isArrival(event)) hidden ??= values.withoutIt(event);
     const disk = burnt.find(isItsDisk);
@@ -101,14 +101,14 @@ export function createLives(): Lives {
   };
 }
 
-/** What each site showed of each key, one value after the other. */
+/** The sequence of values of each key at each site. */
 type Values = {
   readonly add: (event: Arrival) => void;
-  /** When a site that took in a write first showed a value that it is not in. */
+  /** The first event at which the write's site showed a value that excludes it. */
   readonly withoutIt: (saved: Arrival) => Arrival | undefined;
 };
 
-/** A vote lives on in the votes that are added to it, so only the values that began anew are kept. */
+/** An increment survives in the totals built on it, so only values that start a new chain are stored. */
 function createValues(): Values {
   const keys = new Map<string, { shown: Arrival; readonly anew: Arrival[] }>();
   const isOn = (later: Arrival, earlier: Arrival) =>
@@ -135,7 +135,7 @@ const spotOf = ({ site, atMs, e }: TraceEvent): TimePoint => ({ node: site, atMs
 
 const isBefore = (a: Position, b: Position) => a.epoch < b.epoch || (a.epoch === b.epoch && a.lsn < b.lsn);
 
-/** A time in which a site was one thing, in one epoch. */
+/** A period in which a site had one role in one epoch. */
 export type Stretch = {
   readonly node: string;
   readonly role: Role | "dead";
@@ -145,17 +145,16 @@ export type Stretch = {
   readonly toMs: number;
 };
 
-/** A time in which the network lay in the same parts. */
+/** A period in which the network was partitioned into the same sides. */
 export type Parted = { readonly fromMs: number; readonly toMs: number; readonly sides: readonly Side[] };
 
-/** What lies behind the messages: who led when, and how the network was cut. */
+/** The diagram's background: roles and partitions over time. */
 type Background = {
   readonly add: (event: TraceEvent) => void;
   readonly stretches: () => readonly Stretch[];
   readonly parted: () => readonly Parted[];
 };
 
-/** Starts before the first event, with a whole network between `cities`. */
 export function createBackground(cities: readonly City[]): Background {
   const ids = cities.map(({ id }) => id);
   const stretches: Stretch[] = [];

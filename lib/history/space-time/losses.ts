@@ -6,7 +6,7 @@ import type { StaleRead } from "../reads/stale-reads";
 import type { Life } from "./lives";
 import type { SpaceTime } from "./space-time";
 
-/** Saved writes that went together, told by the last of them. */
+/** A group of acknowledged writes lost together, represented by the last of them. */
 export type Loss = {
   readonly op: string;
   readonly f: string;
@@ -16,14 +16,14 @@ export type Loss = {
   readonly why: LostWrite["why"];
   readonly savedAtMs: number;
   readonly goneAtMs: number;
-  /** How many went with it, itself among them. */
+  /** The size of the group. */
   readonly count: number;
 };
 
-/** What went at one site within this time went together. */
+/** One site's losses within this window form a group. */
 const togetherMs = 250;
 
-/** The losses of a run, by when the writes were gone. */
+/** Returns the groups in order of loss. */
 function togetherLost(
   lost: readonly (LostWrite & { readonly city: SiteId })[],
   lifeOf: (op: string) => Life | null,
@@ -45,7 +45,7 @@ function togetherLost(
   return losses;
 }
 
-/** Which loss was under way at a time: saved before it, gone after it. Else the one that ended nearest to it. */
+/** The index of the loss whose acknowledged-to-lost interval contains `atMs`, or else is nearest to it. */
 export function lossAt(losses: readonly Loss[], atMs: number): number {
   const far = ({ savedAtMs, goneAtMs }: Loss) =>
     savedAtMs <= atMs && atMs <= goneAtMs
@@ -55,7 +55,7 @@ export function lossAt(losses: readonly Loss[], atMs: number): number {
   return Math.max(0, distances.indexOf(Math.min(...distances)));
 }
 
-/** The moments worth looking at in a run, each kind by its time. */
+/** The points of interest in a run, each list in time order. */
 export type Stops = {
   readonly losses: readonly Loss[];
   readonly oldReads: readonly StaleRead[];

@@ -6,8 +6,8 @@ import { createBackground, createLives, type Life, type Parted, type Stretch, ty
 import { createStrokes, type Stroke } from "./strokes";
 
 /**
- * How a message relates to what the picture is about: it carried it or ended it (`own`), happened before it (`past`),
- * was sent by a node that knew of it (`future`), or none of these (`other`).
+ * A message's relation to the diagram's subject: it carried or ended it (`own`), is in its causal `past` or `future`,
+ * or is unrelated (`other`).
  */
 export type Weight = "own" | "past" | "future" | "other";
 export type WeighedStroke = Pick<Stroke, "from" | "to" | "msg" | "sentMs" | "isDropped"> & {
@@ -15,16 +15,16 @@ export type WeighedStroke = Pick<Stroke, "from" | "to" | "msg" | "sentMs" | "isD
   readonly weight: Weight;
 };
 
-/** A piece of a run, as much of it as a picture can hold. */
+/** One time window of a space-time diagram, thinned to what can be drawn. */
 export type SpaceTimePiece = {
   readonly fromMs: number;
   readonly toMs: number;
-  /** Who sends, is sent to or asks anywhere in the run: a live trace has no messages of the coordinator. */
+  /** Nodes that send, receive or invoke anywhere in the run. A live trace has no coordinator messages. */
   readonly speakers: readonly string[];
   readonly stretches: readonly Stretch[];
   readonly parted: readonly Parted[];
   readonly strokes: readonly WeighedStroke[];
-  /** How many messages are not among them. */
+  /** The number of omitted messages. */
   readonly leftOut: number;
   readonly lives: readonly Life[];
   /** The event that was chosen, or the one nearest to it. */
@@ -34,25 +34,24 @@ export type SpaceTimePiece = {
 export type PieceAsked = {
   readonly fromMs: number;
   readonly toMs: number;
-  /** The operations that the picture is about; may be none. */
+  /** The operations to highlight, if any. */
   readonly ops: readonly string[];
-  /** They were lost: how they ended belongs to the picture. */
+  /** Also show where they were lost. */
   readonly areLost: boolean;
-  /** A moment on a line: what led to it and what came of it are shown, instead of the operations. */
+  /** Highlights the causal past and future of this point instead of `ops`. */
   readonly chosen?: { readonly node: string; readonly atMs: number } | null;
 };
 
-/** A whole run as lines of time with messages between them, of which any piece can be had at once. */
+/** A run as a space-time (Lamport) diagram, indexed for fast window queries. */
 export type SpaceTime = {
   readonly add: (event: TraceEvent) => void;
   readonly piece: (asked: PieceAsked) => SpaceTimePiece;
   readonly life: (op: string) => Life | null;
 };
 
-/** More messages than this cannot be told apart in one picture. */
+/** A diagram with more messages is unreadable. */
 const strokesMost = 400;
 
-/** Starts before the first event of a run between `cities`. */
 export function createSpaceTime(cities: readonly City[]): SpaceTime {
   const strokes = createStrokes();
   const lives = createLives();
@@ -135,7 +134,7 @@ function weigh(strokes: readonly Stroke[], lives: readonly Life[]): readonly Wei
   });
 }
 
-/** The messages that carried an operation, those that should have copied it, and the last one before its end. */
+/** An operation's request and reply, its dropped replication messages, and the last message before its loss. */
 function ownOf({ op, saved, gone }: Life, strokes: readonly Stroke[]): readonly Stroke[] {
   const carried = strokes.filter(({ msg }) => msg === `client ${op}` || msg === `reply ${op}`);
   const next = strokes.find(
@@ -163,7 +162,7 @@ const routine: ReadonlySet<string> = new Set(["heartbeat", "beat-reply", "ping",
 /** True for messages that do not explain what became of an operation: heartbeats, and the traffic of other clients. */
 const isAside = (msg: string) => routine.has(msg) || /^(client|reply) /.test(msg);
 
-/** Messages from the most to the least telling, as many as there is room for; of the last sort some, evenly. */
+/** Takes messages in order of relevance up to `limit`, sampling evenly from a tier that does not fit. */
 function mostTelling(strokes: readonly WeighedStroke[], most: number): readonly WeighedStroke[] {
   const rank = ({ weight, msg }: WeighedStroke) => {
     if (weight === "own") return 0;

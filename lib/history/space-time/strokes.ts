@@ -2,25 +2,25 @@ import type { TraceEvent } from "../../protocol/trace";
 import type { Vector } from "../../protocol/vector";
 import type { EventOf } from "../outcomes";
 
-/** One message between two lines of time. */
+/** One message, drawn as a line between two timelines. */
 export type Stroke = {
   readonly from: string;
   readonly to: string;
   readonly msg: string;
   readonly sentMs: number;
-  /** The sender's own count of events. */
+  /** The sender's event counter. */
   readonly sentE: number;
-  /** What the sender had seen by then. */
+  /** The sender's vector clock. */
   readonly seen: Vector;
-  /** Null for as long as it is under way, and for ever where it was dropped. */
+  /** Null if the message is in flight or was dropped. */
   arrival: { readonly atMs: number; readonly e: number; readonly seen: Vector } | null;
   isDropped: boolean;
 };
 
-/** Finds for each arrival the message that was sent. */
+/** Pairs send and receive events. */
 type Strokes = {
   readonly add: (event: TraceEvent) => void;
-  /** Everything under way at some time from `fromMs` to `toMs`, in the order in which it was sent. */
+  /** The messages in flight at any time in the range, in send order. */
   readonly between: (fromMs: number, toMs: number) => readonly Stroke[];
 };
 
@@ -29,23 +29,23 @@ type LinkEvent = EventOf<"send" | "recv" | "drop" | "duplicate">;
 /** One direction between two nodes. */
 type Link = {
   readonly awaited: Stroke[];
-  /** How long the last message took that arrived. */
+  /** The latency of the last delivered message. */
   tookMs: number;
-  /** When the latest was sent that has arrived. */
+  /** The latest send time of any delivered message. */
   latestMs: number;
 };
 
-/** A message is given up once one has arrived that was sent so much later. */
+/** A message is presumed lost once one sent this much later has arrived. */
 const overtakenMs = 1_000;
-/** Messages of one link that are waited for; what a crash swallowed never arrives. */
+/** Per link. Bounded because messages lost in a crash never arrive. */
 const awaitedMost = 200;
 
-/** Starts before the first event; events come in the order of their times. */
+/** Expects events in time order. */
 export function createStrokes(): Strokes {
-  /** By when they were sent. */
+  /** In send order. */
   const all: Stroke[] = [];
   const links = new Map<string, Link>();
-  /** What each node had seen at its last event. */
+  /** Each node's latest vector clock. */
   const seenBy = new Map<string, Vector>();
   let longestMs = 0;
 
@@ -56,9 +56,9 @@ export function createStrokes(): Strokes {
   }
 
   /**
-   * Which message has arrived: the one of the sender's count of events in the receiver's vector clock. Where other
-   * nodes had told more of the sender already, the one that took about as long as the last on this link. A live trace
-   * says nothing of what a cut swallowed and leaves messages out in a rush, so it may well be none of them.
+   * Matches a receive to its send by the sender's entry in the receiver's vector clock. If that entry had already
+   * advanced through other nodes, picks the send that best fits the link's last latency. There may be no match: live
+   * traces omit drops on cut links, and skip messages under load.
    */
   function arrived(
     { from, site, vc, atMs }: LinkEvent,
@@ -119,7 +119,7 @@ export function createStrokes(): Strokes {
   };
 }
 
-/** The place of the first message sent at `atMs` or later. */
+/** The index of the first message sent at or after `atMs`. */
 function firstFrom(strokes: readonly Stroke[], atMs: number): number {
   let [low, high] = [0, strokes.length];
   while (low < high) {

@@ -3,42 +3,42 @@ import { hasNoLog } from "../../protocol/deciders";
 import type { Vector } from "../../protocol/vector";
 import type { Arrival, EventOf } from "../outcomes";
 
-/** A time in which many sites take writes of the same data, so that a merge rule decides between them. */
+/** A period in which several sites accept writes to the same data, with a merge rule to resolve conflicts. */
 export type Era = {
   readonly mode: string;
-  /** The rule in force; of an era that is over, the last one: by that its data went on. */
+  /** The current rule or, once the era is over, the last one, which produced the data carried forward. */
   rule: string;
   isOver: boolean;
-  /** Of an era that is over, the site with whose data the next one began. */
+  /** Once the era is over, the site whose data seeded the next one. */
   seed?: string | undefined;
 };
 
-/** One generation of the data, which began with an epoch; `era` is null while there is one log. */
+/** One generation of the data, starting at `fromEpoch`. `era` is null while there is a single log. */
 type Generation = {
   readonly number: number;
   readonly fromEpoch: number;
-  /** It began with the data of one site, and not empty. */
+  /** It started from one site's data rather than empty. */
   readonly isSeeded: boolean;
-  /** Its seed lost it before anybody had a copy, and the next one began with what was before it (C69). */
+  /** Its seed lost the data before any full sync, so the next generation started from the previous one (C69). */
   isAbandoned: boolean;
   era: Era | null;
-  /** The writes that it began with: as its seed tells, or else what the author of its first write had seen. */
+  /** Its initial writes, as reported by the seed or else inferred from its first write's vector. */
   takenOver: Vector | null;
 };
 
-/** Follows the views of a trace. */
+/** Tracks generations and eras through the views of a trace. */
 type Eras = {
   readonly onView: (view: EventOf<"view">) => void;
   readonly now: () => Generation;
-  /** The one with whose data the present one began. */
+  /** The generation that seeded the current one. */
   readonly source: () => Generation | undefined;
-  /** That of a write: a site that is cut off goes on in the old one, and live any site may tell of it late. */
+  /** The generation of an epoch. Writes of an old one may still come from a partitioned site or a late trace. */
   readonly of: (epoch: number) => Generation;
-  /** A seed tells what it has begun a generation with. */
+  /** Records a seed's report of a generation's initial contents. */
   readonly onBegun: (generation: number, shadow: Vector) => void;
-  /** True where this is the first write of a generation, which shows what it began with. */
+  /** True if this write was used to infer its generation's initial contents. */
   readonly onAppend: (write: Arrival) => boolean;
-  /** True for a write that the site with whose data a later generation began had never received. */
+  /** True if the seed of a later generation never received this write. */
   readonly isLeftOut: (epoch: number, shadow: Vector) => boolean;
 };
 
@@ -48,7 +48,6 @@ function generationOf(number: number, fromEpoch: number, isSeeded: boolean): Gen
   return { number, fromEpoch, isSeeded, isAbandoned: false, era: null, takenOver: null };
 }
 
-/** Starts before the first view. */
 export function createEras(): Eras {
   let now = generationOf(0, 0, false);
   let past: readonly Generation[] = [];
@@ -63,7 +62,7 @@ export function createEras(): Eras {
       // An orderly change drains first.
       const isSownAgain = wasServing && now.isSeeded && view.seed !== undefined;
       wasServing = view.phase === "serving";
-      // A new generation begins with what the old rule showed; within one, another rule shows the same writes anew.
+      // A new generation starts from the old rule's result. Within one, a new rule reinterprets the same writes.
       const isSameData = number === now.number;
       if (era?.mode === mode && hasNoLog(view) && isSameData) {
         era.rule = rule;
@@ -84,7 +83,7 @@ export function createEras(): Eras {
     of,
     onBegun(generation, shadow) {
       const begun = [...past, now].find(({ number }) => number === generation);
-      // A seed that has lost its disk since may begin once more, with nothing; the others have what it had.
+      // The first report wins: a seed that loses its disk may start again empty, but the others have its data.
       if (begun?.isSeeded) begun.takenOver ??= shadow;
     },
     onAppend({ position, shadow }) {

@@ -16,8 +16,8 @@ import { hasRead, saw, type Write, type Writes } from "./write";
 import { canEmpty, carries, fieldOf, isOfOneField, isWhole, keepsUnread, merges, slotOf } from "./write-kind";
 
 /**
- * Judges every write of a run by what its key shows in the end. A write counts as lost only if a site that held it
- * still answers; where all its holders have left, the trace alone decides.
+ * Classifies every write of a run against its key's final state. That state proves a loss only if a site that held
+ * the write still responds; otherwise the trace alone decides.
  */
 export function fatesOf(writes: Writes, finalOf: (key: string) => FinalKey): ReadonlyMap<string, Fate> {
   const byKey = new Map<string, Write[]>();
@@ -37,10 +37,9 @@ export function fatesOf(writes: Writes, finalOf: (key: string) => FinalKey): Rea
 }
 
 /**
- * Judges the writes to one key, in the order in which they were accepted. A write's children are the writes whose
- * authors replaced it having seen it, so a register's history is a tree: what lies under the version shown survived
- * or was replaced knowingly, and a leaf elsewhere was dropped by the merge rule, although no author had seen it. The
- * rule is the one under which its data was last kept.
+ * Classifies the writes to one key, given in acceptance order. They form a tree in which a write's children are those
+ * that saw and replaced it. Ancestors of the final version survived or were knowingly overwritten; any other leaf was
+ * silently dropped by the merge rule. Each write is judged under its era's last rule.
  */
 export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<string, Fate> {
   const children = childrenIn(on);
@@ -53,7 +52,7 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
   function fateOf(write: Write): Fate {
     const known = fates.get(write.op);
     if (known !== undefined) return known;
-    // Tabs write the trace, so two writes may claim to have replaced each other: this entry ends the recursion.
+    // Traces come from untrusted tabs and may contain parent cycles. This placeholder ends the recursion.
     fates.set(write.op, "erased");
     const fate = judge(write);
     fates.set(write.op, fate);
@@ -64,7 +63,7 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
     const rule = write.era?.rule ?? null;
     if (isCountedByAnother(write)) return "silentlyLost";
     if (isShown(write)) {
-      // The application's rules have made one value of several.
+      // The application's rules merged several values into one.
       const isMerged =
         rule === "app" && valuesIn(final.value ?? null) === null && final.beside.includes(write.op);
       return isMerged && final.version !== write.op ? "merged" : "surviving";
@@ -87,14 +86,13 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
     // another value is left.
     if (isReplaced && write.holders.size > 0 && canEmpty(write.f)) return "surviving";
     if (write.holders.size === 0) return "erased";
-    // When the mode changed, the data went on as the one value that the application's rules had made, and
-    // this write is in it.
+    // The mode change carried over the application's merged value, which includes this write.
     if (rule === "app" && write.era?.isOver) return "merged";
     if (rule !== null) return "silentlyLost";
     return isReplacedAfterLog(write, afterLog) ? "overwrittenKnowingly" : "erased";
   }
 
-  /** A part lives on in the values that were made of it, and the next system takes only one of those over. */
+  /** A partial update survives in the values derived from it, but a reconfiguration carries over only one sibling. */
   function fateInResolved(write: Write): Fate {
     if (adds(write.f)) return "silentlyLost";
     const isHeir = (other: Write) => other !== write && other.era === write.era && hasRead(other, write);
@@ -106,8 +104,8 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
   }
 
   /**
-   * True when this write made what the key shows: its version, or nothing where it is a deletion (or took
-   * the last of what was there) that nobody replaced and that no write beat.
+   * True if this write produced the key's final state: it is the final version, or it emptied the key and was neither
+   * replaced nor beaten.
    */
   function isShown(write: Write): boolean {
     const { version, beside } = final;
@@ -117,7 +115,7 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
     return (children.get(write.op) ?? []).every((child) => fateOf(child) === "erased");
   }
 
-  /** Equal additions that became one revision count once: by the one that a later write built on, or that is shown. */
+  /** Identical additions that collapsed into one revision count once, for the one that was built on or is shown. */
   function isCountedByAnother(write: Write): boolean {
     const same = sameAs.get(write.op);
     if (same === undefined || livesOn(write)) return false;
@@ -137,8 +135,8 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
   }
 
   /**
-   * A deletion that gave way only to concurrent deletions took effect, so it shares the fate of the last of them. A
-   * deletion whose author had seen it is not concurrent and does not count here.
+   * A deletion that lost only to concurrent deletions took effect, so it shares the outcome of the last of them.
+   * Deletions that had seen it are not concurrent.
    */
   function lastAlike(write: Write, passed: readonly Write[] = []): Write {
     if (write.f !== "delete" || !yieldedToDeletionsOnly(write)) return write;
@@ -152,7 +150,7 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
     return named.get(op)?.f === "delete";
   }
 
-  /** What the fate of the write that replaced this one means for it. */
+  /** The outcome that a child implies for its parent. */
   function inherit(write: Write, child: Write): Fate {
     const fate = fateOf(child);
     if (fate === "erased" || carries(child, write)) return fate;
@@ -170,8 +168,8 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
 }
 
 /**
- * True for a write that another one overwrote unseen. An unanswered write counts only if more than one site had it:
- * else it may never have happened.
+ * True if a concurrent write overwrote this one. An unacknowledged write counts only if it was replicated, since it
+ * may otherwise never have taken effect.
  */
 export function isSilentConflict(
   fate: Fate | undefined,
@@ -181,11 +179,11 @@ export function isSilentConflict(
   return fate === "silentlyLost" && (status === "ok" || (status !== "fail" && holders.size > 1));
 }
 
-/** The writes to one key, in their order and by their operations. */
+/** The writes to one key, in acceptance order (`on`) and by operation id (`named`). */
 type OnKey = {
   readonly on: readonly Write[];
   readonly named: ReadonlyMap<string, Write>;
-  /** Those that can take away what another did, by their element or field; under null those that have none. */
+  /** Writes that can undo others, by element or field. Whole-key writes are under null. */
   readonly takers: ReadonlyMap<string | null, readonly Write[]>;
 };
 
@@ -195,7 +193,7 @@ function takersIn(on: readonly Write[]): OnKey["takers"] {
   return takers;
 }
 
-/** True for a sibling that the seed of the next system had, and could not carry over. */
+/** True for a sibling that the next generation's seed held but could not carry over. */
 function isLeftBeside({ era, discarded, formerHolders }: Write): boolean {
   return discarded && era?.seed !== undefined && formerHolders.includes(era.seed);
 }
@@ -204,12 +202,15 @@ function isSeenIn(writes: readonly Write[], write: Write): boolean {
   return findAfter(writes, write, (other) => saw(other, write)) !== undefined;
 }
 
-/** The system that took over from a log may name no parent: its coordinator held no copy, or found the key emptied. */
+/**
+ * After a switch from a single log, a write may name no parent: its coordinator was not a replica, or saw an empty
+ * key.
+ */
 function isReplacedAfterLog(write: Write, afterLog: readonly Write[]): boolean {
   return afterLog.some((other) => (isWhole(other.f) || canEmpty(write.f)) && saw(other, write));
 }
 
-/** A write that was lost with the same disk is no witness. */
+/** True if a write that some site still holds had seen this one. */
 function isSeenByKept(writes: readonly Write[], write: Write): boolean {
   return findAfter(writes, write, (other) => other.holders.size > 0 && saw(other, write)) !== undefined;
 }
@@ -226,9 +227,8 @@ function fateInMerge(write: Write, final: FinalKey, key: OnKey): Fate {
 }
 
 /**
- * Where each field is a register of its own: of two writes of a field that had not seen each other one is lost,
- * and what is written to the whole key takes away every field that it has seen. `heirs` are the fates of the
- * writes of the field whose authors replaced this one.
+ * Per-field registers: one of two concurrent writes to a field is lost, and a whole-key write replaces every field
+ * that it saw. `childOutcomes` belong to the field writes that replaced this one.
  */
 function fateInField(write: Write, final: FinalKey, key: OnKey, heirs: readonly Fate[]): Fate {
   if (isInForce(write, final, key)) return fateInMerge(write, final, key);
@@ -261,10 +261,7 @@ function knownAmong(ops: Iterable<string>, { named }: OnKey): readonly Write[] {
   return [...ops].flatMap((op) => named.get(op) ?? []);
 }
 
-/**
- * True while the effect of this write is in the value: by the value itself where it is known, else
- * by the other writes.
- */
+/** True if the write's effect is in the final value. Inferred from the other writes if that value is unknown. */
 function isInForce(write: Write, { version, value }: FinalKey, key: OnKey): boolean {
   if (value !== undefined)
     return (valuesIn(value) ?? [value]).some((each) => isVisible(write, version, each));
@@ -291,7 +288,7 @@ function isVisible(write: Write, version: string | null, value: Json): boolean {
   }
 }
 
-/** Concurrent edits may have split the text; the letters must still be there in their order. */
+/** Concurrent edits may split inserted text, but its characters must remain in order. */
 function isPartOf(text: Json, whole: string): boolean {
   let at = 0;
   for (const letter of String(text)) {
@@ -322,7 +319,7 @@ function sameRevisions(on: readonly Write[]): ReadonlyMap<string, readonly Write
   function revisionOf(write: Write): number {
     const known = numbers.get(write.op);
     if (known !== undefined) return known;
-    // Tabs write the trace, so two writes may claim to be each other's parent: this entry ends the recursion.
+    // Traces come from untrusted tabs and may contain parent cycles. This placeholder ends the recursion.
     numbers.set(write.op, -1);
     const parent = write.over === null ? undefined : named.get(write.over);
     const upon = parent === undefined ? write.over : revisionOf(parent);

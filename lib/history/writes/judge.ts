@@ -9,24 +9,24 @@ import type { Write } from "./write";
 import { createWriteLog } from "./write-log";
 
 /**
- * Judges what becomes of writes while a run goes on: it takes what the trace tells for what the sites show. The
- * report judges by the same rules (`fates.ts`) from what they hold in the end.
+ * Classifies writes during a run, inferring the sites' state from the trace. The final report applies the same rules
+ * (`outcomesForKey`) to their actual state.
  */
 export type Judge = {
   readonly add: (event: TraceEvent) => void;
   readonly write: (op: string) => Write | undefined;
-  /** How many acknowledged writes are gone, and how many of all were overwritten by authors that had not seen them. */
+  /** The numbers of lost acknowledged writes and of writes overwritten by a concurrent one. */
   readonly counts: () => { readonly lostWrites: number; readonly silentConflicts: number };
-  /** Goes on from a checkpoint of the counts. */
+  /** Restores a checkpoint. */
   readonly goOnFrom: (counts: Pick<PodFigures, "lostWrites" | "silentConflicts">) => void;
-  /** The acknowledged writes that are gone, oldest first. */
+  /** Lost acknowledged writes, oldest first. */
   readonly lost: () => readonly JudgedLoss[];
   /**
-   * Whether these sites have all told that they have every write up to that time. Until then merges are still to
-   * come. Only where every site takes every write; elsewhere there is nothing to wait for.
+   * True once these sites have all reported every write up to `untilMs`, so that no merges are pending. Always true
+   * outside active-active mode.
    */
   readonly hasCaughtUp: (sites: readonly string[], untilMs: number) => boolean;
-  /** The verdict when it was last asked for any of these. */
+  /** The outcome as of the last call to `counts` or `lost`. */
   readonly fateOf: (op: string) => Fate | undefined;
 };
 
@@ -36,7 +36,7 @@ export type Judge = {
  */
 export type JudgedLoss = Write & { readonly fate: "erased" | "silentlyLost" };
 
-/** Writes remembered for judging what becomes of them; older ones keep the verdict they had. */
+/** Older writes are evicted and keep their last outcome. */
 export const writesKept = 20_000;
 
 type OnKey = {
@@ -45,7 +45,7 @@ type OnKey = {
   readonly conflicts: number;
 };
 
-/** Starts before the first event. Only keys of which something has changed are judged anew. */
+/** Re-evaluates only the keys that have changed. */
 export function createJudge(): Judge {
   const log = createWriteLog();
   const completionIn = createClientCompletions();
@@ -122,12 +122,12 @@ export function createJudge(): Judge {
 }
 
 /**
- * Acknowledged writes that are in no site's trace: the sites that held them failed before they could report.
- * Their fate is unknown.
+ * Acknowledged writes that appear in no site's trace, because their holders failed before reporting. Their outcome is
+ * unknown.
  */
 export type UnreportedWrites = {
   readonly add: (event: TraceEvent) => void;
-  /** `isTold`: some site has told of the write already. */
+  /** Records an acknowledged write. `isReported` is true if a site has already traced it. */
   readonly saved: (write: Ended, isTold: boolean) => void;
   readonly count: (nowMs: number) => number;
 };
@@ -136,7 +136,6 @@ export type UnreportedWrites = {
 const lateMs = 5_000;
 const kept = 20_000;
 
-/** Starts before the first event. */
 export function createUnreportedWrites(): UnreportedWrites {
   const savedMs = createRecent<string, number>(kept);
   return {
@@ -144,7 +143,7 @@ export function createUnreportedWrites(): UnreportedWrites {
       if (event.kind === "append" || event.kind === "apply") savedMs.forget(event.op);
     },
     saved({ end }, isTold) {
-      // What changed nothing, such as deleting what is absent, is in no log.
+      // A no-op, such as deleting an absent key, is never logged.
       if (!isTold && end.kind === "ok" && end.version === end.id) savedMs.set(end.id, end.atMs);
     },
     count: (nowMs) => [...savedMs.entries.values()].filter((atMs) => atMs < nowMs - lateMs).length,

@@ -5,15 +5,15 @@ import { isSilentConflict } from "./fates";
 import { type Fate, type FinalKey, isLoss } from "./standing";
 import type { Writes } from "./write";
 
-/** The ledger and the acknowledged writes that are gone. */
+/** The ledger and the ids of the lost acknowledged writes. */
 type Balance = {
   readonly ledger: Ledger;
   readonly lost: readonly string[];
 };
 
 /**
- * Counts what became of every acknowledged write. An acknowledged write that no site was seen to
- * take in is unaccounted, unless it was acknowledged for changing nothing (deleting what is absent).
+ * Counts acknowledged writes by outcome. One that no site traced is `unaccounted`, unless it was a no-op such as
+ * deleting an absent key.
  */
 export function balance(
   ops: readonly ReportOp[],
@@ -46,8 +46,8 @@ function fateOfNothing(op: ReportOp, writes: Writes, final: FinalKey): Fate | "u
 }
 
 /**
- * What became of the writes that were in conflict. Fates are judged by the shadow vectors, which every write
- * carries in every mode; what stood side by side the sites have said. Failed operations count for nothing.
+ * Conflict metrics. Outcomes come from the shadow vectors that writes carry in every mode, and siblings from the
+ * sites' reports. Failed operations are ignored.
  */
 export function conflictsOf(
   events: readonly TraceEvent[],

@@ -10,7 +10,7 @@ import { createEras } from "./eras";
 import type { Write } from "./write";
 import { carries, fieldOf, isOfOneField, keepsUnread, merges } from "./write-kind";
 
-/** One of the writes that met: what it was, where it was made, and when, in truth and by the clock there. */
+/** `atMs` is observer time; `wallMs` is the originating site's clock. */
 type Made = {
   readonly op: string;
   readonly site: string;
@@ -19,7 +19,10 @@ type Made = {
   readonly wallMs: number;
 };
 
-/** What became of writes to one key that had not seen each other, where they first met, or were kept from meeting. */
+/**
+ * How concurrent writes to a key were first resolved or rejected. `beside` means kept as siblings, `ruled` merged by
+ * application rules, and `settled` that siblings were resolved.
+ */
 export type Meeting = { readonly atMs: number; readonly key: string } & (
   | { readonly outcome: "overwritten" | "merged" | "hidden"; readonly shown: Made; readonly other: Made }
   | { readonly outcome: "beside" | "ruled"; readonly sites: readonly string[]; readonly count: number }
@@ -27,17 +30,17 @@ export type Meeting = { readonly atMs: number; readonly key: string } & (
   | { readonly outcome: "refused"; readonly site: string; readonly f: string; readonly why: string }
 );
 
-/** Watches a trace for writes that meet. Memory is bounded. */
+/** Tracks a trace's write conflicts in bounded memory. */
 type Meetings = {
   readonly add: (event: TraceEvent) => void;
   /**
-   * The last few, newest first. `isLost` tells whether a write is overwritten unseen as things stand now: the
-   * loser of one meeting may live on in a later write of its own site.
+   * The latest conflicts, newest first. `isLost` filters out overwrites whose loser survives in a later write from
+   * its own site.
    */
   readonly latest: (count: number, isLost: (op: string) => boolean) => readonly Meeting[];
 };
 
-/** Refusals that another writer is the reason of, as the end of a sentence. */
+/** Sentence endings for rejections caused by another writer. */
 const lateWords: Partial<Record<ErrorCode, string>> = {
   CERTIFICATION_FAILED: "a conflicting write committed first",
   REVISION_CONFLICT: "it was based on an outdated revision",
@@ -48,7 +51,7 @@ const lateWords: Partial<Record<ErrorCode, string>> = {
 const toldKept = 5_000;
 const meetingsKept = 60;
 
-/** Starts before the first event; `writeOf` has taken each event in before. */
+/** The log behind `writeOf` must receive each event first. */
 export function createMeetings(writeOf: (op: string) => Write | undefined): Meetings {
   const eras = createEras();
   const told = createRecent<string, true>(toldKept);
@@ -128,7 +131,7 @@ function isConcurrent(a: Write, b: Write): boolean {
   return a.op !== b.op && !covers(a.shadow, b.shadow) && !covers(b.shadow, a.shadow);
 }
 
-/** Null where the two did not get in each other's way, or where the trace cannot tell whose effect it is that shows. */
+/** Null if the writes did not conflict, or the trace cannot show which took effect. */
 function outcomeOf(rule: string, shown: Write, other: Write): "overwritten" | "merged" | "hidden" | null {
   if (shown.f === "delete" && other.f === "delete") return null;
   if (isOfOneField(rule, shown.f) && isOfOneField(rule, other.f))
@@ -142,7 +145,7 @@ function outcomeOf(rule: string, shown: Write, other: Write): "overwritten" | "m
   return keepsUnread(rule) ? null : "overwritten";
 }
 
-/** A meeting in one short sentence, for whoever knows the operations; values stay on the seats. */
+/** A one-sentence technical description. Omits values, which are shown only on the seats. */
 export function meetingSentence(meeting: Meeting, cityOf: (site: string) => string): string {
   return `"${meeting.key}": ${becameWords(meeting, cityOf)}.`;
 }
@@ -176,7 +179,7 @@ function becameWords(meeting: Meeting, cityOf: (site: string) => string): string
 
 type Pair = { readonly shown: Made; readonly other: Made };
 
-/** "Virginia's put" and "Mumbai's": the second verb is said where it is another one. */
+/** E.g. "Virginia's put" and "Mumbai's". The second operation is named only if it differs. */
 function pairWords({ shown, other }: Pair, cityOf: (site: string) => string): readonly [string, string] {
   const verb = other.f === shown.f ? "" : ` ${other.f}`;
   return [`${cityOf(shown.site)}'s ${shown.f}`, `${cityOf(other.site)}'s${verb}`];
@@ -188,10 +191,10 @@ function listed(sites: readonly string[], cityOf: (site: string) => string): str
   return `${cities.slice(0, -1).join(", ")} and ${cities.at(-1)}`;
 }
 
-/** What a class votes under: a write to it is a vote to everybody in the room. */
+/** Writes to this key are presented as votes. */
 const votesKey = "votes";
 
-/** With more than this between two writes, in ms, people see which came first, and correct clocks agree. */
+/** Beyond this gap, the order of two writes is obvious to the class and to correct clocks. */
 const muchOlderMs = 500;
 
 /** True if the older write won, and only because the two clocks were far apart. */
@@ -201,7 +204,7 @@ function isByClock({ shown, other }: Pair): boolean {
   return laterMs > 0 && apartMs > Math.max(laterMs, muchOlderMs);
 }
 
-/** A meeting for whoever knows of no keys and operations: what a class reads on the wall. */
+/** A description for the projector, without keys or operation names. */
 export function plainMeeting(meeting: Meeting, cityOf: (site: string) => string): string {
   const thing = meeting.key === votesKey ? "vote" : "write";
   switch (meeting.outcome) {

@@ -7,32 +7,31 @@ import { limits } from "../../protocol/limits";
 import type { ReplicatedOp } from "../../protocol/site/replicated-op";
 import type { Arrival } from "../outcomes";
 
-/** The sites of a replay: a store of every merge rule each, and the writes that were made at them. */
+/** The simulated sites of a merge replay, each with a store that maintains every merge rule. */
 export type ReplaySites = {
-  /** The pod has this site; its place among all decides its Yjs client id. */
+  /** Registers a site. Its index determines its Yjs client id. */
   readonly enter: (site: SiteId) => void;
-  /** A site's store; where a write names a stream that began after a lost disk, the one that began with it. */
+  /** A site's store. Opens a fresh one if the write belongs to a new stream, after a lost disk. */
   readonly at: (site: SiteId, write?: Arrival) => MergeStore;
   /** The stream in which a site writes now. */
   readonly streamOf: (site: SiteId) => string;
   readonly isMade: (name: string) => boolean;
-  /** Remembers what a store has accepted under the name that the trace has for it. */
+  /** Records an accepted write under its id in the trace. */
   readonly keep: (name: string, op: ReplicatedOp) => void;
-  /** Gives a store a write, and what comes before it in its own stream. */
+  /** Delivers a write, and its predecessors in the same stream, to a store. */
   readonly bring: (store: MergeStore, name: string | null) => void;
-  /** A store has taken a write in, or made one: its receipts are kept, whatever the store forgets. */
+  /** Copies a store's new receipts before it evicts them. Call after each write. */
   readonly noteReceipts: (store: MergeStore) => void;
   /** Brings the first store up to date with every write. In the end all sites hold the same, so one is enough. */
   readonly gather: () => { readonly store: MergeStore | null; readonly receipts: readonly Receipt[] };
 };
 
-/** Sites without data. */
 export function createReplaySites({ lww, app }: Pick<Cluster, "lww" | "app">): ReplaySites {
   const places: SiteId[] = [];
   const stores = new Map<SiteId, MergeStore>();
   const made = new Map<string, ReplicatedOp>();
   const streams = new Map<string, ReplicatedOp[]>();
-  /** Of the first store, the latest of each write under each rule. */
+  /** The first store's latest receipt per write and rule. */
   const receipts = new Map<string, Receipt>();
 
   function enter(site: SiteId): void {
@@ -87,8 +86,8 @@ export function createReplaySites({ lww, app }: Pick<Cluster, "lww" | "app">): R
       const stream = write?.stream ?? known?.stream ?? site;
       if (known?.stream === stream) return known;
       const store = open(site, stream);
-      // After a lost disk the site was rebuilt from a full copy, which is not in the trace. The vector of its first
-      // write tells what it held by then.
+      // After a lost disk the site was rebuilt by a full sync, which is not traced. The vector of its first write
+      // shows what it received.
       for (const [each, n] of Object.entries(write?.shadow ?? {})) bringUpTo(store, each, n);
       return store;
     },

@@ -19,10 +19,9 @@ import {
 import { resetsIn } from "../resets";
 import { createReplaySites, type ReplaySites } from "./replay-sites";
 
-/** What every merge rule makes of one history, and what it did to the writes that met in it. */
+/** The final values under every merge rule, with receipts for the conflicting writes. */
 type Replay = Pick<FullReport, "merges" | "receipts">;
 
-/** A replay on its way through a trace. */
 type Play = {
   readonly sites: ReplaySites;
   /** What each session has read of each key. */
@@ -31,7 +30,7 @@ type Play = {
   /** Receipts of the writes that were refused. */
   readonly refused: FullReport["receipts"];
   members: readonly SiteId[];
-  /** The rule that served, and whether there were many writers for it to serve. */
+  /** The active merge rule. `isMany` is true if every site accepts writes. */
   rule: string;
   isMany: boolean;
 };
@@ -39,9 +38,9 @@ type Play = {
 type Config = Pick<Cluster, "lww" | "app">;
 
 /**
- * Executes the writes of a run again, at the same sites, in the order and with the clocks of its trace, in stores
- * that keep the state of every merge rule. In the end no store lacks a write, and no tombstone is dropped. So a run
- * with one writer also shows what many writers would have made of its writes, lost ones included.
+ * Re-executes a run's writes under every merge rule, with the sites, order and clocks of its trace. All writes are
+ * eventually delivered and no tombstone is dropped, so a primary-replica run also shows what active-active
+ * replication would have made of its writes, including lost ones.
  */
 export function replayOf(events: readonly TraceEvent[], config: Config): Replay {
   const vanished = vanishedIn(events);
@@ -49,7 +48,7 @@ export function replayOf(events: readonly TraceEvent[], config: Config): Replay 
   const resets = resetsIn(events);
   for (const event of events) {
     if (event.kind === "view") {
-      // The operator has emptied the pod: what it held before is no part of what it holds now.
+      // A reset discards all earlier data.
       if (resets.includes(event)) play = begin(config);
       onView(play, event);
     } else if (isArrival(event) && !vanished.has(event.op)) onArrival(play, event);
@@ -76,7 +75,7 @@ function onArrival(play: Play, event: Arrival): void {
   const { sites, contexts } = play;
   const { op: name, f, key, over, settled = [] } = event;
   const store = sites.at(event.site as SiteId, event.kind === "append" ? event : undefined);
-  // The versions that a write met were at its site, perhaps by a full copy that the trace does not list.
+  // The site held the versions that this write replaced, possibly through an untraced full sync.
   for (const met of [over, ...settled]) sites.bring(store, met);
   if (sites.isMade(name)) {
     sites.bring(store, name);
@@ -94,7 +93,7 @@ function onArrival(play: Play, event: Arrival): void {
   write(play, event, op.data, session === settler ? "held" : (contexts.get(nameOf(session, key)) ?? null));
 }
 
-/** Accepts a write where it was accepted, under the rule that served, or else under the first that takes it. */
+/** Accepts a write at its original site, under the active rule or else the first rule that allows it. */
 function write(play: Play, event: Arrival, op: WriteOperation, context: Vector | "held" | null): void {
   const { sites, members, rule, contexts } = play;
   const store = sites.at(event.site as SiteId);
@@ -179,8 +178,8 @@ type Fresh = {
 };
 
 /**
- * The writes that a crash took before they were durable: no other site and no client knew of them, and their sequence
- * numbers may have been given to other writes since.
+ * Writes lost in a crash before they were durable. No client or other site saw them, and their sequence numbers may
+ * have been reused.
  */
 function vanishedIn(events: readonly TraceEvent[]): ReadonlySet<string> {
   const fresh = new Map<string, Fresh>();

@@ -4,29 +4,25 @@ import type { RunEvidence, SiteAtEnd } from "../evidence";
 import { hasRead, saw, type Write, type Writes } from "./write";
 import { isOfOneField, isWhole, keepsUnread, merges } from "./write-kind";
 
-/** What became of a write by the end, as a report's `ledger` counts it. */
+/** A write's final outcome, as counted in a report's `ledger`. */
 export type Fate = "surviving" | "overwrittenKnowingly" | "merged" | "silentlyLost" | "erased";
 
-/** One key as it stands: the version it shows and its value; both null when it is absent. */
+/** A key's version and value. Both are null if it is absent. */
 export type FinalKey = {
   readonly version: string | null;
-  /** Undefined where nobody has looked: then a write's effect is known from the other writes alone. */
+  /** Undefined if no site was inspected. A write's effect is then inferred from the other writes. */
   readonly value: Json | undefined;
-  /** The writes behind values that stand side by side; empty where there is one value. */
+  /** The ids of the sibling writes. Empty for a single value. */
   readonly beside: readonly string[];
-  /** The sites that say so; none where nobody was asked. */
+  /** The sites that were inspected. */
   readonly sites: readonly string[];
 };
 
-/** True for the fates in which an acknowledged write is lost. */
 export function isLoss(fate: Fate | undefined): fate is "silentlyLost" | "erased" {
   return fate === "silentlyLost" || fate === "erased";
 }
 
-/**
- * What a key shows as far as the trace tells: the writes that nobody has replaced, and that no other was preferred
- * to where the two have met.
- */
+/** Infers a key's state from the trace alone: the writes that were neither replaced nor beaten in a conflict. */
 export function standingOn(on: readonly Write[]): FinalKey {
   const children = childrenIn(on);
   const isGone = ({ discarded, absent, holders }: Write) => discarded || absent || holders.size === 0;
@@ -34,7 +30,7 @@ export function standingOn(on: readonly Write[]): FinalKey {
   const heads = on.filter((write) => {
     const heirs = children.get(write.op) ?? [];
     const isBeaten = write.era !== null && !keepsUnread(write.era.rule) && isBehind(write, heirs, gone);
-    // With a slow clock a write loses to the very one that it was made of.
+    // With a slow clock, a write can lose to its own parent.
     const isReplaced = heirs.some((heir) => !isGone(heir) && !heir.yieldedTo.has(write.op));
     const isStanding = !isGone(write) && !isBeaten && !isReplaced;
     // A write that replaces siblings names only one of them as its parent, but its author had read all of them, and
@@ -46,8 +42,8 @@ export function standingOn(on: readonly Write[]): FinalKey {
 }
 
 /**
- * True for a write that gave way to another one. Of two concurrent deletions neither is lost, but only one stands
- * for both from then on. A write that is gone itself beats nothing any more.
+ * True if the write lost a conflict to one that still exists. Of two concurrent deletions neither is lost, but one
+ * represents both.
  */
 function isBehind(
   { f, beatenAt, yieldedTo }: Write,
@@ -58,14 +54,14 @@ function isBehind(
   return f === "delete" && [...yieldedTo].some((other) => heirs.every(({ op }) => op !== other));
 }
 
-/** The first write whose session had read another one, of those that a change of system has not left out. */
+/** The first write whose session had read `write`, ignoring those dropped by a reconfiguration. */
 export function readerOf(write: Write, on: readonly Write[]): Write | undefined {
   return findAfter(on, write, (other) => other !== write && !other.absent && hasRead(other, write));
 }
 
 /**
- * Searches writes that stand in the order in which they were accepted, beginning after `write`. Mostly one of the next
- * few knows of it, and none before: from the start, the thousands of votes on one key would each pass all others.
+ * Searches writes in acceptance order, starting after `write` and wrapping around. The match is usually close by,
+ * whereas starting at 0 would be quadratic in the thousands of votes on one key.
  */
 export function findAfter(
   writes: readonly Write[],
@@ -80,7 +76,7 @@ export function findAfter(
   return undefined;
 }
 
-/** Where those begin that were accepted after a write, by binary search. */
+/** Binary search for the first write accepted after this one. */
 function placeAfter(writes: readonly Write[], { n }: Write): number {
   let [low, high] = [0, writes.length];
   while (low < high) {
@@ -96,7 +92,7 @@ export function childrenIn(on: readonly Write[]): ReadonlyMap<string, readonly W
   const children = new Map<string, Write[]>();
   const replacedBy = replacedIn(on);
   for (const write of on) for (const replaced of replacedBy(write)) add(children, replaced, write);
-  // A full copy leaves tombstones out, and sites forget them; whoever wrote the key anew had still seen the deletion.
+  // Tombstones are collected and omitted from full syncs, but a write that recreated the key still saw the deletion.
   const deletions = on.filter((write) => write.f === "delete");
   if (deletions.length === 0) return children;
   for (const fresh of on.filter((write) => write.over === null)) {
@@ -109,7 +105,7 @@ export function childrenIn(on: readonly Write[]): ReadonlyMap<string, readonly W
   return children;
 }
 
-/** A quorum that was read and had nothing does not say which deletion that was: one that had been acknowledged. */
+/** An empty quorum read does not name the deletion it saw, so any acknowledged one qualifies. */
 function isAfter(fresh: Write, deletion: Write): boolean {
   return (
     saw(fresh, deletion) || (fresh.era?.mode === "quorum" && !isWhole(fresh.f) && isBefore(deletion, fresh))
@@ -123,12 +119,11 @@ export function add<Name>(map: Map<Name, Write[]>, name: Name, write: Write): vo
 }
 
 /**
- * Tells what a write replaced knowingly: versions that its author had seen, by their operations.
+ * Returns a lookup of the versions that a write knowingly replaced.
  *
- * The coordinator of a quorum write may hold no replica of the key, or an old version, so what it had seen says too
- * little. A version that the write replaced at one of its replicas counts as seen too, if it was acknowledged
- * before the new write began and no other write had beaten it by then. Of two writes in flight at once, one has
- * overwritten the other unseen.
+ * A quorum coordinator may hold no replica of the key, or a stale one, so its vector is not enough. A version
+ * replaced at any replica also counts as seen if it was acknowledged, and unbeaten, before the write began. Of two
+ * overlapping writes, one silently overwrites the other.
  */
 function replacedIn(on: readonly Write[]): (write: Write) => readonly string[] {
   const ownOf = (write: Write) => {
@@ -149,8 +144,8 @@ function replacedIn(on: readonly Write[]): (write: Write) => readonly string[] {
 }
 
 /**
- * True for a write that made a new total of the one before, and whose author has not told of which. Live, traces come
- * a second apart: without a parent, every vote in that total would seem lost meanwhile.
+ * True for a read-modify-write whose author has not yet reported its parent. Live traces lag by a second, during
+ * which every vote in the total would otherwise appear lost.
  */
 function isUntoldTotal(write: Write): boolean {
   const { author, era, f } = write;
@@ -159,10 +154,10 @@ function isUntoldTotal(write: Write): boolean {
   );
 }
 
-/** Only so many writes on either side of one are asked: a class makes fewer while a trace is on its way. */
+/** Writes searched in each direction. A class issues fewer while a trace is in transit. */
 const nearby = 200;
 
-/** What a write's author presumably showed: the latest of what it had seen. */
+/** Guesses a write's parent: the newest write that it had seen. */
 function latestSeenBy(write: Write, on: readonly Write[]): string | undefined {
   const place = placeAfter(on, write);
   const near = on.slice(Math.max(0, place - nearby), place + nearby);
@@ -174,7 +169,7 @@ function isBlind({ f, era }: Write): boolean {
   return era?.mode === "quorum" && era.rule.startsWith("lww") && (f === "put" || f === "delete");
 }
 
-/** True where a blind write replaced, by the same measure, a version that had the field of an earlier write in it. */
+/** True if a blind write knowingly replaced (as in `replacedIn`) a version containing the earlier field write. */
 export function tookAway(blind: Write, field: Write, named: ReadonlyMap<string, Write>): boolean {
   if (!isBlind(blind) || !isBefore(field, blind)) return false;
   return [...blind.tookOver].some(([op, atMs]) => {
@@ -183,7 +178,7 @@ export function tookAway(blind: Write, field: Write, named: ReadonlyMap<string, 
   });
 }
 
-/** A replica that got the write after its acknowledgement, such as after a cut, was not part of its quorum. */
+/** A replica that received the write after its acknowledgement, e.g. after a partition, was not in its quorum. */
 function isInTime({ endedMs, errMs }: Write, atMs: number): boolean {
   return endedMs === null || atMs <= endedMs + 2 * errMs;
 }
@@ -194,15 +189,15 @@ function isBefore({ endedMs, errMs }: Write, later: Write): boolean {
 
 type Run = Pick<RunEvidence, "sites" | "authority" | "events" | "config" | "isProvisional">;
 
-/** What the writes of a run are held against. */
+/** The key states against which a run's writes are classified. */
 export function keysAsTheyStand(run: Run, writes: Writes): (key: string) => FinalKey {
   return run.isProvisional ? keysSoFar(writes) : finalKeysOf(run);
 }
 
-/** What each key shows at the end, at the site whose history counts. */
+/** Each key's final state at the authoritative site. */
 function finalKeysOf(run: Run): (key: string) => FinalKey {
   const showing = sitesShowing(run);
-  // Where nobody leads, a site may show less than its disk holds, or than another's does: it proves no loss.
+  // Without a primary, a site may expose less than is on disk, so its state proves no loss.
   const isLed = run.sites.some(({ state }) => state.role === "primary");
   return (key) => {
     const sites = showing(key);
@@ -217,8 +212,8 @@ function finalKeysOf(run: Run): (key: string) => FinalKey {
 }
 
 /**
- * What each key shows while a run goes on: what the sites hold by now is newer than what the trace tells, and a
- * write that nobody has told of yet would make all those under it look lost.
+ * During a run, state is inferred from the trace. The sites are ahead of it, and an unreported write would make all
+ * its ancestors look lost.
  */
 function keysSoFar(writes: Writes): (key: string) => FinalKey {
   const byKey = new Map<string, Write[]>();
@@ -227,8 +222,8 @@ function keysSoFar(writes: Writes): (key: string) => FinalKey {
 }
 
 /**
- * Which of the sites at the end should show each key: its members, unless the cluster keeps every key
- * at some of them only. Beside a single server the other cities are only its customers.
+ * The sites that should hold each key at the end: its owners in quorum mode, otherwise all members. With a single
+ * server, the other cities are only clients.
  */
 export function sitesShowing({
   sites,

@@ -1,7 +1,7 @@
 import type { Json } from "../../kernel/json";
 import { canonicalJson } from "../../kernel/json";
 
-/** What a write changes of its key: all of it, or one slot of it, or it adds to what is there. */
+/** What a write affects: the whole key, one element or field (slot), or a relative change (addition). */
 type Reach =
   | { readonly type: "key" }
   | { readonly type: "slot"; readonly slot: string }
@@ -24,18 +24,17 @@ function reachOf(f: string, arg: Json): Reach {
   }
 }
 
-/** True for a write that leaves nothing of what was there. */
 export function isWhole(f: string): boolean {
   return reachOf(f, null).type === "key";
 }
 
-/** The element or field that a write is about; null where it is about the whole key, or adds to it. */
+/** The element or field that a write targets, if any. */
 export function slotOf({ f, arg }: Pick<Kind, "f" | "arg">): string | null {
   const reach = reachOf(f, arg);
   return reach.type === "slot" ? reach.slot : null;
 }
 
-/** True for what may leave nothing: a set or a text without anything in it is an absent key. */
+/** True if the operation can leave the key absent. An empty set or text counts as absent. */
 export function canEmpty(f: string): boolean {
   return f === "delete" || f === "remove" || f === "erase";
 }
@@ -45,7 +44,7 @@ export function fieldOf(arg: Json): string {
   return arg !== null && typeof arg === "object" && "field" in arg ? String(arg.field) : "";
 }
 
-/** A write as far as a merge rule asks: its kind, its argument and the version that it replaced. */
+/** The parts of a write that merge rules depend on. `over` is the version that it replaced. */
 type Kind = { readonly f: string; readonly arg: Json; readonly over: string | null };
 
 /** True when the merge rule keeps concurrent writes of this kind, all of them. */
@@ -59,7 +58,7 @@ function opensCount({ f, arg, over }: Kind): boolean {
   return f === "put" && over === null && Number.isSafeInteger(arg) && Number(arg) >= 0;
 }
 
-/** True where each field of a record is a register of its own: writes to two of them never meet. */
+/** True for a patch under a per-field rule, where writes to different fields never conflict. */
 export function isOfOneField(rule: string, f: string): boolean {
   return rule.endsWith("by field") && f === "patch";
 }

@@ -31,38 +31,38 @@ type WriteLog = {
   readonly all: () => Writes;
   /** The writes to one key, in the order in which they were accepted. */
   readonly on: (key: string) => readonly Write[];
-  /** The keys of which anything has changed since this was last asked. */
+  /** The keys changed since the last call. */
   readonly takeChanged: () => readonly string[];
-  /** Forgets the oldest writes, as many as there are beyond `keep`; returns them. */
+  /** Evicts and returns the oldest writes beyond `keep`. */
   readonly forget: (keep: number) => readonly Write[];
 };
 
-/** Live, a client may be answered before the sites have told of its write. */
+/** In a live run, a completion may arrive before any site has reported the write. */
 const endsKept = 2_000;
-/** A copy may arrive so long after the disk that it was made of is lost. */
+/** A full sync may arrive this long after its source lost its disk. */
 const copyUnderWayMs = 5_000;
 
-/** Starts before the first event. Events of one site come in order; those of several may interleave freely. */
+/** Each site's events must arrive in order. Different sites may interleave freely. */
 export function createWriteLog(): WriteLog {
   const eras = createEras();
   /**
-   * A write by its operation's id, once for each epoch that accepted it: a client's site may have retried it at
-   * several primaries. With many writers there is one entry.
+   * One entry per epoch that accepted the operation, since it may be retried at several primaries. Active-active
+   * writes have a single entry.
    */
   const lives = new Map<string, Write[]>();
   const byKey = new Map<string, Write[]>();
   const ends = createRecent<string, Completion>(endsKept);
   /** When a site's disk was lost. */
   const burntMs = new Map<string, number>();
-  /** Where the log ended that each reign of this generation went on from. */
+  /** The log position at which each epoch of this generation started. */
   const begunAt = new Map<number, Position>();
   let changed = new Set<string>();
   let accepted = 0;
   let memberCount = 0;
   let epoch = 0;
-  /** Who says that it leads in that epoch: several, where sites decide among themselves. */
+  /** Sites claiming to be primary in `epoch`. There may be several without a coordinator. */
   const primaries = new Set<string>();
-  /** The only site that this generation has ever had: what the others still hold is of an older one, and of no use. */
+  /** Set if this generation has only ever had one member. Other sites' data is then obsolete. */
   let sole: string | undefined;
 
   const get = (op: string) => {
@@ -94,7 +94,7 @@ export function createWriteLog(): WriteLog {
     const known = lifeOf(op, position.epoch);
     const write = known ?? begin(event);
     if (!isBeforeBurning(event)) write.holders.add(site);
-    // Who tells late of a system that is over does not bring back what the next one left out.
+    // A late report from a finished era must not revive a write that the next one dropped.
     if (write.era?.isOver !== true) write.discarded = false;
     if (kind === "append" && eras.onAppend(event)) leaveOut();
     write.absent = eras.isLeftOut(position.epoch, write.shadow);
@@ -121,7 +121,7 @@ export function createWriteLog(): WriteLog {
       leaveOut();
     }
     if (isBeforeBurning(event)) return;
-    // After a lost disk a log counts its writes anew, so a vector may cover some that have long been gone.
+    // Numbering restarts after a lost disk, so a vector may cover writes that were lost long ago.
     const wasJustThere = (former: string) => (burntMs.get(former) ?? 0) > event.atMs - copyUnderWayMs;
     for (const write of everyLife()) {
       const { holders, formerHolders, absent, discarded, shadow } = write;
@@ -145,25 +145,25 @@ export function createWriteLog(): WriteLog {
     }
   }
 
-  /** In a live run a site's last events may arrive after the report that its disk is lost: what they tell of is lost too. */
+  /** A live site's last events may arrive after its disk loss is reported. Their writes are lost too. */
   function isBeforeBurning({ site, atMs, errMs }: TraceEvent): boolean {
     return atMs - errMs < (burntMs.get(site) ?? Number.NEGATIVE_INFINITY);
   }
 
-  /** Not every site tells of all that it gives up: a quorum names its last versions only, and a spare names none. */
+  /** Marks writes that a new generation omitted. Quorum sites report only their last discards, and spares none. */
   function leaveOut(): void {
     for (const write of everyLife()) write.absent ||= eras.isLeftOut(write.epoch, write.shadow);
     changed = new Set(byKey.keys());
   }
 
-  /** A coordinator's stamps rise. Where it read for two writes at once, the first may never be seen to meet the second. */
+  /** A coordinator's timestamps increase, so its later write wins even if no conflict between the two is traced. */
   function outstamp(write: Write, site: string): void {
     const before = byKey.get(write.key)?.findLast((other) => other !== write && other.author === site);
     if (before?.era !== write.era || before.f === "patch" || write.f === "patch") return;
     if (before.wallMs < write.wallMs) before.beatenAt.set(site, write.op);
   }
 
-  /** Of two writes that met at one key of one site, one shows now. */
+  /** Records which of two versions of a key won at a site. */
   function meet(write: Write, { op, over, shows, site, kind, atMs }: Arrival): void {
     if (kind === "append" && over === null && shows === op) write.onNothing = true;
     if (shows === null) return;
@@ -182,7 +182,7 @@ export function createWriteLog(): WriteLog {
   }
 
   function replace(write: Write, { op, over, shows, kind, shadow, atMs }: Arrival): void {
-    // A part is added to what a quorum showed, even to nothing, whichever value wins here. Only its author knows what.
+    // A partial update builds on the quorum read, even an empty one, whatever wins here. Only its author knows that.
     if (write.era?.mode === "quorum" && !isWhole(write.f) && write.author !== null) {
       if (kind === "append") write.over = over;
       return;
@@ -191,9 +191,9 @@ export function createWriteLog(): WriteLog {
     if (over === null || shows !== op) return;
     if (write.era?.mode === "quorum" && over !== op)
       write.tookOver.set(over, Math.min(atMs, write.tookOver.get(over) ?? atMs));
-    // Live, others may tell of a write before its author does, who alone knows what it replaced.
+    // Live replicas may report a write before its author, which alone knows what it replaced.
     if (write.over !== null && (kind !== "append" || write.era === null)) return;
-    // Elsewhere it may have met a version that its author never saw; that one it did not replace knowingly.
+    // At a replica it may displace a version that its author never saw, which is not its parent.
     const met = latest(over);
     if (kind === "append" || (met !== undefined && covers(shadow, met.shadow))) write.over = over;
   }
@@ -216,7 +216,7 @@ export function createWriteLog(): WriteLog {
     write.discarded = !isWithPrimary(write);
   }
 
-  /** A site that followed another reign drops what the present primary has, and gets it back in a full copy, untold. */
+  /** A diverged site may discard writes that the primary holds, then regain them in an untraced full sync. */
   function isWithPrimary({ holders }: Write): boolean {
     return [...primaries].some((site) => holders.has(site));
   }
@@ -236,7 +236,9 @@ export function createWriteLog(): WriteLog {
     changed = new Set(byKey.keys());
   }
 
-  /** A generation begins with what its seed holds, though a later reign or an abandoned generation went without it. */
+  /**
+   * A generation starts with all of its seed's writes, even those that a later epoch or abandoned generation lacked.
+   */
   function beginWith(seed: string | undefined): void {
     begunAt.clear();
     sole = seed;
@@ -255,7 +257,7 @@ export function createWriteLog(): WriteLog {
   function onReign({ site, epoch: ofReign, end }: EventOf<"role">): void {
     primaries.delete(site);
     if (end === undefined) return;
-    // The coordinator may be cut off, and tell of no view.
+    // A partitioned coordinator may report no view for this epoch.
     reach(ofReign);
     // Where two sites claim one epoch, nothing that either of them held counts as lost.
     if (end.epoch < ofReign && end.lsn >= (begunAt.get(ofReign)?.lsn ?? 0)) begunAt.set(ofReign, end);
@@ -274,10 +276,7 @@ export function createWriteLog(): WriteLog {
     }
   }
 
-  /**
-   * True if a log with this end contains the place. Of an earlier epoch it contains only what the
-   * next epoch started from.
-   */
+  /** True if a log ending at `end` contains the position. Each earlier epoch is truncated where the next began. */
   function isWithin(place: Position, end: Position): boolean {
     let last = end;
     while (place.epoch < last.epoch) {
@@ -344,10 +343,7 @@ function answer(write: Write, { atMs, errMs }: Completion): void {
   write.errMs = Math.max(write.errMs, errMs);
 }
 
-/**
- * Of the entries of a retried write, that of the latest epoch which did not lose it. The others are not
- * in the surviving log.
- */
+/** The latest attempt of a retried write that was not discarded. The others are not in the surviving log. */
 function keptOf(lives: readonly Write[]): Write | undefined {
   if (lives.length < 2) return lives[0];
   const latest = [...lives].sort((a, b) => b.epoch - a.epoch);

@@ -5,55 +5,55 @@ import type { Vector } from "../../protocol/vector";
 import type { Arrival } from "../outcomes";
 import type { Era } from "./eras";
 
-/** One write as the trace knows it: where it came from, what it replaced, who has it. */
+/** A write reconstructed from the trace: its origin, what it replaced and which sites hold it. */
 export type Write = {
-  /** Rises in the order in which writes were accepted. */
+  /** Sequence number in acceptance order. */
   readonly n: number;
   readonly op: string;
   readonly key: string;
   f: string;
   arg: Json;
   readonly shadow: Vector;
-  /** Its place among the writes of its own site; null where there is one log. */
+  /** Its position in its site's stream. Null with a single log. */
   readonly dot: { readonly stream: string; readonly seq: number } | null;
-  /** What its session had read of the key, wherever that was. */
+  /** Its session's read context for the key. */
   readonly read: Vector;
   readonly wallMs: number;
   /** When its author accepted it, or the first time anybody else was seen to have it. */
   atMs: number;
-  /** When its client was told what became of it; null before. */
+  /** When its client received the result. Null while pending. */
   endedMs: number | null;
-  /** How far the clocks of those who told of it may be wrong. */
+  /** The largest clock error of the nodes that reported it. */
   errMs: number;
-  /** The time of many writers in which it was made; null where there was one log. */
+  /** The multi-writer era in which it was made. Null with a single log. */
   readonly era: Era | null;
-  /** The reign that carried it out: the last one, where a client's site asked several primaries for it. */
+  /** The epoch that executed it; the last one if it was retried at several primaries. */
   readonly epoch: number;
-  /** Where the log has it; null where there is none. */
+  /** Its log position, if there is a log. */
   place: LogPlace | null;
-  /** The site that accepted it; null while only others have told of it. */
+  /** The site that accepted it. Null while only replicas have reported it. */
   author: string | null;
   /** The version that its author replaced; null when there was none, or its author's trace is missing. */
   over: string | null;
-  /** True where its author's site showed nothing of the key, not even a deletion, and then this write. */
+  /** True if its site had no version of the key before, not even a tombstone. */
   onNothing: boolean;
   /** Its act ended before its site returned and could replicate it. */
   isStranded: boolean;
-  /** In a quorum, what it took the place of at each site that it came to, and when it first did. */
+  /** In quorum mode, each version that it replaced at any replica, with the earliest time. */
   readonly tookOver: Map<string, number>;
   /** When a site first showed another write instead of it; null before. */
   beatenMs: number | null;
-  /** Versions that a site showed instead of it when the two met there. */
+  /** The versions to which it lost at any site. */
   readonly yieldedTo: Set<string>;
-  /** By the sites that show another write in place of it, or did when their disk was lost: that one. */
+  /** Per site, the write shown in its place, currently or when the disk was lost. */
   readonly beatenAt: Map<string, string>;
   /** Sites that have it on a disk that was not lost since. */
   readonly holders: Set<string>;
-  /** Sites that had it and took it out of their history, or lost their disk. */
+  /** Sites that discarded it or lost their disk. */
   formerHolders: readonly string[];
-  /** True once a site took it out of its history, unless a site took it in again or the primary has it. */
+  /** True once a site has discarded it, unless it was reapplied or the primary holds it. */
   discarded: boolean;
-  /** Not in what the present reign or generation began with: lost, even if a site still holds it. */
+  /** Missing from the start of the current epoch or generation, and so lost even if a site still holds it. */
   absent: boolean;
 };
 
@@ -63,7 +63,7 @@ type LogPlace = Position & { readonly generation: number };
 /** All writes of a run, by the operation's id, in the order in which they were accepted. */
 export type Writes = ReadonlyMap<string, Write>;
 
-/** The `n`th write, as the first event that names it tells of it. */
+/** Creates the record of the `n`th write from the first event that mentions it. */
 export function writeIn(event: Arrival, n: number, era: Era | null): Write {
   const { op, key, f, arg, shadow, wallMs, atMs, errMs, stream, position, read = {} } = event;
   return {
@@ -97,7 +97,7 @@ export function writeIn(event: Arrival, n: number, era: Era | null): Write {
   };
 }
 
-/** True when `earlier` had happened before `later`, as far as the site or the session of `later` could know. */
+/** Happened-before: the site or session of `later` had seen `earlier`. */
 export function saw(later: Write, earlier: Write): boolean {
   if (later === earlier) return false;
   return hasRead(later, earlier) || covers(later.shadow, earlier.shadow);

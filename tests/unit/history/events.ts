@@ -3,7 +3,7 @@ import type { TraceBody, TraceEvent } from "../../../lib/protocol/trace";
 
 export type Line = readonly [atMs: number, site: string, body: object];
 
-/** A trace written by hand: events in order, numbered as a recorder would. */
+/** Builds a trace from literal events, numbering them as the recorder would. */
 export function traceOf(...lines: readonly Line[]): readonly TraceEvent[] {
   const counts = new Map<string, number>();
   return lines.map(([atMs, site, body]) => {
@@ -63,7 +63,7 @@ export const fault = (verb: string, fields: object = {}) => ({
 export const detect = (target: string, state: string) => ({ kind: "detect", target, state, evidence: "" });
 export const role = (name: string, epoch: number) => ({ kind: "role", role: name, epoch, reason: "" });
 
-/** The `e`th line of a site, which says nothing. */
+/** A placeholder as a site's `e`th event. */
 export function note(site: string, e: number): TraceEvent {
   const stamp = { e, vc: { [site]: e }, atMs: e, errMs: 0, wallMs: e };
   return { ...stamp, site: site as TraceEvent["site"], hlc: [e, 0], kind: "note", text: `line ${e}` };

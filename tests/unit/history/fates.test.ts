@@ -35,7 +35,7 @@ const writtenAt = (
     [atMs + 1, site, done(id, site)],
   ] as const;
 
-test("what was replaced by somebody who had seen it was overwritten knowingly", () => {
+test("a write replaced by one that saw it is knowingly overwritten", () => {
   const events = traceOf(
     [0, "coordinator", view("a", 1)],
     ...writtenAt("a", 1, "s:1", { a: 1 }, null),
@@ -47,7 +47,7 @@ test("what was replaced by somebody who had seen it was overwritten knowingly", 
   });
 });
 
-test("a write that a later primary carried out anew is judged by what that one made of it", () => {
+test("a write re-executed by a later primary is judged by that attempt", () => {
   const events = traceOf(
     [0, "coordinator", view("a", 1)],
     ...writtenAt("a", 1, "s:1", { a: 1 }, null),
@@ -69,7 +69,7 @@ test("a write that a later primary carried out anew is judged by what that one m
   });
 });
 
-test("A1: a write that a rewind took away is erased, and so is what it had replaced only there", () => {
+test("A1: rewound writes are erased, including those overwritten only in the rewound log", () => {
   const events = traceOf(
     [0, "coordinator", view("a", 1)],
     ...writtenAt("a", 1, "s:1", { a: 1 }, null),
@@ -90,7 +90,7 @@ test("A1: a write that a rewind took away is erased, and so is what it had repla
   expect(live.counts()).toEqual({ lostWrites: 2, silentConflicts: 0 });
 });
 
-test("A6: of two writes that had not seen each other, the one that a rule dropped is silently lost", () => {
+test("A6: the loser of two concurrent writes is silently lost", () => {
   const events = traceOf(
     manyWriters,
     ...writtenAt("a", 1, "s:1", { a: 1 }, null),
@@ -101,7 +101,7 @@ test("A6: of two writes that had not seen each other, the one that a rule droppe
   expect(ledgerOf(events, shown("t:1")).fates).toEqual({ "s:1": "silentlyLost", "t:1": "surviving" });
 });
 
-test("what was dropped unseen stays lost, although a later writer's past contains it", () => {
+test("a silently dropped write stays lost even in a later write's causal past", () => {
   const events = traceOf(
     manyWriters,
     ...writtenAt("a", 1, "s:1", { a: 1 }, null),
@@ -128,7 +128,7 @@ test("A7: a write that a fast clock beats at its own site replaced nothing", () 
   expect(ledgerOf(events, shown("s:1")).fates).toEqual({ "s:1": "surviving", "t:1": "silentlyLost" });
 });
 
-test("concurrent increments are merged by a CRDT and lost with their carrier under last-write-wins", () => {
+test("concurrent increments merge under a CRDT and are lost with their total under last-write-wins", () => {
   const add = (
     kind: "append" | "apply",
     op: string,
@@ -158,7 +158,7 @@ test("concurrent increments are merged by a CRDT and lost with their carrier und
   });
 });
 
-test("a disk that was lost takes with it what nobody else had", () => {
+test("a lost disk erases unreplicated writes", () => {
   const events = traceOf(manyWriters, ...writtenAt("a", 1, "s:1", { a: 1 }, null), [
     3,
     "a",
@@ -167,7 +167,7 @@ test("a disk that was lost takes with it what nobody else had", () => {
   expect(ledgerOf(events, shown(null)).fates).toEqual({ "s:1": "erased" });
 });
 
-test("an acknowledged write that nobody was seen to take in is unaccounted; one that changed nothing is not", () => {
+test("an untraced acknowledged write is unaccounted, unless it was a no-op", () => {
   const events = traceOf(
     [0, "coordinator", view("a", 1)],
     [1, "a", invoke("s:1")],
@@ -182,7 +182,7 @@ test("an acknowledged write that nobody was seen to take in is unaccounted; one 
   });
 });
 
-test("a write that two primaries carried out lives on in the log that stayed (swarm, consensus, seed 7216)", () => {
+test("a write executed by two primaries is judged by the surviving log (swarm, consensus, seed 7216)", () => {
   const at = (
     site: string,
     op: string,

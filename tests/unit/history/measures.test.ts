@@ -27,12 +27,12 @@ function incidents(events: readonly TraceEvent[], lost: readonly string[] = []) 
   return incidentsOf({ events, ops, failovers: failoversOf(events), lost, isProvisional: false });
 }
 
-test("quantiles are values that were measured; of nothing they are null", () => {
+test("quantiles use the nearest rank, and are null without samples", () => {
   expect(quantilesOf([5, 1, 9, 3])).toEqual({ p50: 3, p95: 9, max: 9, n: 4 });
   expect(quantilesOf([])).toEqual({ p50: null, p95: null, max: null, n: 0 });
 });
 
-test("nines are the logarithm of what failed, and claim no more than the sample supports", () => {
+test("nines are −log10 of the failure rate, capped by the sample size", () => {
   expect(ninesOf(0, 0)).toBeNull();
   expect(ninesOf(900, 1000)).toBe(1);
   expect(ninesOf(1000, 1000)).toBe(2.52);
@@ -45,7 +45,7 @@ test("nines are the logarithm of what failed, and claim no more than the sample 
   }
 });
 
-test("a mismatch that a client asked for is an answer; a refusal for want of a primary is not", () => {
+test("CAS_MISMATCH counts as available and NO_PRIMARY does not", () => {
   const events = traceOf(
     [1, "a", invoke("s:1", "cas")],
     [2, "a", notDone("fail", "s:1", "CAS_MISMATCH", "cas")],
@@ -60,7 +60,7 @@ test("a mismatch that a client asked for is an answer; a refusal for want of a p
   });
 });
 
-test("an operation of the edge is the edge's, although its site traced it too", () => {
+test("a routed operation uses the edge's events rather than the serving site's", () => {
   const [op] = operationsOf(
     traceOf(
       [1, "edge", invoke("s:1")],
@@ -72,7 +72,7 @@ test("an operation of the edge is the edge's, although its site traced it too", 
   expect(op).toMatchObject({ site: "route", callMs: 1, retMs: 4, status: "ok" });
 });
 
-test("an outage runs from the fault to the first write of the new reign; losses are its own", () => {
+test("an incident runs from the fault to the new epoch's first write, and lists its losses", () => {
   const events = traceOf(
     [0, "coordinator", view("a", 1)],
     [10, "a", invoke("s:1")],
@@ -99,7 +99,7 @@ test("an outage runs from the fault to the first write of the new reign; losses 
   expect(failoversOf(events)).toMatchObject([{ from: "a", to: "b", isFalse: false }]);
 });
 
-test("an outage that has not ended is open, not absent; a fault that hurt nobody is none", () => {
+test("an ongoing incident is reported as open, and a harmless fault is not reported", () => {
   const until = (atMs: number) =>
     traceOf(
       [0, "coordinator", view("a", 1)],
@@ -119,7 +119,7 @@ test("an outage that has not ended is open, not absent; a fault that hurt nobody
   expect(incidents(until(80))).toMatchObject([{ fault: "partition", firstSuccessMs: 80, rtoMs: 40 }]);
 });
 
-test("a switchover that an operator asked for is no failover; one from a living site is a false one", () => {
+test("a manual switchover is not a failover, and replacing a healthy primary is a false one", () => {
   const events = (...faults: readonly Line[]) =>
     traceOf(
       [0, "coordinator", view("a", 1)],
@@ -140,13 +140,13 @@ test("a switchover that an operator asked for is no failover; one from a living 
     [5, "coordinator", { ...view("pune", 2), ...three }],
   );
   expect(failoversOf(cutOff)).toMatchObject([{ from: "mumbai", isFalse: false }]);
-  // It was back before another was chosen, and led no more all the same.
+  // It restarted before the promotion, but was no longer primary.
   const back = [fault("crash", { site: "b" }), fault("restart", { site: "b" })];
   const restarted = back.map((event, i): Line => [3 + i / 10, "coordinator", event]);
   expect(failoversOf(events(...restarted))).toMatchObject([{ isFalse: false }]);
 });
 
-test("A2: two primaries acknowledge at once from the first of the new to the last of the old", () => {
+test("A2: split brain lasts from the new primary's first acknowledgement to the old one's last", () => {
   const events = traceOf(
     [0, "coordinator", view("a", 1)],
     ...[10, 50, 70].flatMap(
@@ -171,7 +171,7 @@ test("A2: two primaries acknowledge at once from the first of the new to the las
   expect(splitBrainMs(forwarded, operationsOf(forwarded))).toBe(0);
 });
 
-test("A3: a read is stale when something newer was acknowledged before it was asked, and only then", () => {
+test("A3: a read is stale exactly when it misses a write acknowledged before it began", () => {
   const events = traceOf(
     [0, "coordinator", view("a", 1)],
     [1, "a", invoke("s:1")],
@@ -193,7 +193,7 @@ test("A3: a read is stale when something newer was acknowledged before it was as
   expect(writesAndReadsOf(events).staleReads(new Map([["s:2", "erased"]]))).toBe(1);
 });
 
-test("a site whose clock is ahead has not told everything yet, and lacks nothing for that", () => {
+test("a fast clock at the serving site causes no false stale read", () => {
   const ahead = { errMs: 120 };
   const events = traceOf(
     [0, "coordinator", view("a", 1)],
@@ -204,7 +204,7 @@ test("a site whose clock is ahead has not told everything yet, and lacks nothing
     [6, "edge", done("s:2", "a")],
     [7, "edge", invoke("r:1", "get")],
     [9, "edge", done("r:1", "a", 1, "get", "x", "s:2")],
-    // What happened before both writes, by a clock that says 100 ms too much.
+    // This precedes both writes, but the site's clock is 100 ms fast.
     [100, "a", { ...role("primary", 1), ...ahead }],
     [102, "a", { ...arrival("append", "s:1", { a: 1 }, null), ...ahead }],
     [105, "a", { ...arrival("append", "s:2", { a: 2 }, "s:1"), ...ahead }],
@@ -212,7 +212,7 @@ test("a site whose clock is ahead has not told everything yet, and lacks nothing
   expect(writesAndReadsOf(events).staleReads(new Map())).toBe(0);
 });
 
-test("a write that an old primary carries out once more makes no earlier read stale", () => {
+test("re-execution by an old primary does not make an earlier read stale", () => {
   const events = traceOf(
     [0, "coordinator", view("b", 2)],
     [1, "b", invoke("s:1")],
@@ -221,14 +221,14 @@ test("a write that an old primary carries out once more makes no earlier read st
     [3, "b", arrival("append", "t:1", { b: 2 }, "s:1", "t:1", "put", 2)],
     [20, "a", arrival("append", "s:1", { a: 1 }, null)],
     [21, "b", { ...discard("s:1"), position: { epoch: 2, lsn: 1 } }],
-    // Told last, though it was asked before both.
+    // Reported last, although it precedes the two events above.
     [10, "c", invoke("r:1", "get")],
     [11, "c", done("r:1", "b", 2, "get", "x", "t:1")],
   );
   expect(writesAndReadsOf(events).staleReads(new Map())).toBe(0);
 });
 
-test("by two clocks a copy may seem older than its write: that is a lag of nothing", () => {
+test("negative replication lag caused by clock skew is clamped to 0", () => {
   const events = traceOf(
     [10, "a", arrival("append", "s:1", { a: 1 }, null)],
     [8, "b", arrival("apply", "s:1", { a: 1 }, null)],
@@ -240,7 +240,7 @@ test("by two clocks a copy may seem older than its write: that is a lag of nothi
   expect(metrics.replicationLagMs).toMatchObject({ p50: 0, n: 1 });
 });
 
-test("in a split every read lacks what the other side has saved", () => {
+test("reads in a partition miss the other side's acknowledged writes", () => {
   const write = (site: string, id: string, atMs: number) =>
     [
       [atMs, site, invoke(id)],

@@ -3,7 +3,7 @@ import { createPodWatch } from "../../../lib/history/pod-watch";
 import { meetingSentence } from "../../../lib/history/writes/meetings";
 import { arrival, type Line, notDone, traceOf, view } from "./events";
 
-/** What a pod's pages would tell of a trace. */
+/** The conflict descriptions that the UI shows for a trace. */
 function told(...lines: readonly Line[]): readonly string[] {
   const watch = createPodWatch([]);
   for (const event of traceOf(...lines)) watch.add(event);
@@ -16,34 +16,34 @@ const atA = (op: string, shadow: Record<string, number>, over: string | null = n
   [1, "a", arrival("append", op, shadow, over, op, f)] as const;
 const atB = (op: string, shadow: Record<string, number>, f = "put") =>
   [1, "b", arrival("append", op, shadow, null, op, f)] as const;
-/** Both sites meet the other's write, and both show that of `b`. */
+/** Each site applies the other's write, and the one from `b` wins. */
 const bothMeet = (f = "put", extra: object = {}): readonly Line[] => [
   [3, "b", { ...arrival("apply", "s:1", { a: 1 }, "t:1", "t:1", f), stream: "a", ...extra }],
   [3, "a", { ...arrival("apply", "t:1", { b: 1 }, "s:1", "t:1", f), stream: "b", ...extra }],
 ];
 
-/** The same lines, their writes with another argument where one is given. */
+/** Overrides the writes' argument, if one is given. */
 const withExtra = ({ arg }: { arg?: number }, ...lines: readonly Line[]): readonly Line[] =>
   lines.map(([atMs, site, body]) => [atMs, site, arg === undefined ? body : { ...body, arg }]);
 
-test("a write overwritten unseen is told once, though every site sees it happen", () => {
+test("reports a silent overwrite once, although every site traces it", () => {
   const lines = [many("lww"), atA("s:1", { a: 1 }), atB("t:1", { b: 1 }), ...bothMeet()];
   expect(told(...lines)).toEqual(["\"x\": B's put silently overwrote A's."]);
 });
 
-test("nothing is told of a loser that lives on in a later write of its own site", () => {
+test("omits a loser that a later write from its own site superseded", () => {
   const later = atA("s:2", { a: 2 }, "s:1");
   expect(told(many("lww"), atA("s:1", { a: 1 }), later, atB("t:1", { b: 1 }), ...bothMeet())).toEqual([]);
 });
 
-test("nothing is told of a write that had seen what it replaced, nor where there is one log", () => {
+test("omits causally ordered writes and single-log clusters", () => {
   const knowing = [3, "b", { ...arrival("append", "t:1", { a: 1, b: 1 }, "s:1"), stream: "b" }] as const;
   expect(told(many("lww"), atA("s:1", { a: 1 }), knowing)).toEqual([]);
   const oneLog = [0, "coordinator", view("a", 1)] as const;
   expect(told(oneLog, atA("s:1", { a: 1 }), atB("t:1", { b: 1 }), ...bothMeet())).toEqual([]);
 });
 
-test("each rule has its own words for what it makes of two writes", () => {
+test("describes the outcome under each merge rule", () => {
   const meet = (merge: string, f = "put", extra: { arg?: number; beside?: string[] } = {}) =>
     told(
       many(merge),
@@ -61,7 +61,7 @@ test("each rule has its own words for what it makes of two writes", () => {
   expect(meet("lww", "delete")).toEqual([]);
 });
 
-test("a write that another one kept out is told, whoever heard of it; one that failed by itself is not", () => {
+test("reports a conflict rejection once and ignores other failures", () => {
   const refused = { ...notDone("fail", "s:1", "CERTIFICATION_FAILED"), servedBy: "a" };
   const lines = [
     [1, "a", refused],
@@ -73,7 +73,7 @@ test("a write that another one kept out is told, whoever heard of it; one that f
   ]);
 });
 
-test("a settlement is told by where it was made", () => {
+test("names the site that resolved siblings", () => {
   const settled = { ...arrival("append", "s:2", { a: 2, b: 1 }, "t:1"), settled: ["s:1", "t:1"] };
   expect(told(many("siblings"), [5, "a", settled])).toEqual(['"x": A resolved 2 siblings into one value.']);
 });

@@ -11,7 +11,7 @@ const made = (site: string, atMs = 0, aheadMs = 0) => ({
 const pair = { atMs: 1, key: "votes", shown: made("b"), other: made("a") };
 const several = { atMs: 1, key: "cart", sites: ["a", "b"], count: 2 };
 
-test("the wall tells of votes that met as the last row would, without keys and operations", () => {
+test("describes vote conflicts without keys or operation names", () => {
   expect(told({ ...pair, outcome: "overwritten" })).toBe(
     "Honolulu's vote replaced Frankfurt's: they were concurrent.",
   );
@@ -19,25 +19,25 @@ test("the wall tells of votes that met as the last row would, without keys and o
   expect(told({ ...pair, outcome: "hidden" })).toBe("Honolulu's vote is shown, Frankfurt's is hidden.");
 });
 
-test("an older write that beat a newer one is called so", () => {
+test("says when an older write beat a newer one", () => {
   const price = { atMs: 9, key: "price", shown: made("b", 1000), other: made("a", 3000) };
   expect(told({ ...price, outcome: "overwritten" })).toBe(
     "Honolulu's older write replaced Frankfurt's newer one.",
   );
 });
 
-test("where a wrong clock decided between two votes of one moment, that is the reason", () => {
+test("blames clock skew when it decided between near-simultaneous votes", () => {
   const vote = { atMs: 9, key: "votes", outcome: "overwritten", other: made("a", 1300, -5000) } as const;
   expect(told({ ...vote, shown: made("b", 1000) })).toBe(
     "Honolulu's vote replaced Frankfurt's: their clocks disagree.",
   );
-  // The later of two wins under any clock.
+  // The later write would also have won with correct clocks.
   expect(told({ ...vote, shown: made("b", 1400) })).toBe(
     "Honolulu's vote replaced Frankfurt's: they were concurrent.",
   );
 });
 
-test("what is no vote is a write, and who decides between several is said", () => {
+test("describes other keys as writes, including siblings, resolutions and rejections", () => {
   expect(told({ ...pair, key: "page", outcome: "merged" })).toBe(
     "Honolulu's write and Frankfurt's both count.",
   );

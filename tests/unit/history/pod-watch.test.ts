@@ -14,25 +14,25 @@ function figures(...lines: readonly Line[]) {
   return live.figures();
 }
 
-test("a saved write that no site has told of is unknown, neither lost nor there, until one tells", () => {
+test("an acknowledged write counts as unknown until a site reports it", () => {
   const watch = createPodWatch([]);
   const told = [3, "a", arrival("append", "s:1", { a: 1 }, null)] as const;
   const [called, saved, late] = traceOf([1, "edge", invoke("s:1")], [2, "edge", done("s:1", "a")], told);
   if (called === undefined || saved === undefined || late === undefined) throw new Error("three events");
   watch.add(called);
   watch.add(saved);
-  // Its site may still be about to tell.
+  // The site's trace may still be in transit.
   expect(watch.act(1_000).result).not.toHaveProperty("unknownWrites");
   expect(watch.act(10_000).result).toMatchObject({ saved: 1, lostWrites: 0, unknownWrites: 1 });
   watch.add(late);
   expect(watch.act(10_000).result).not.toHaveProperty("unknownWrites");
 });
 
-test("an empty lab claims nothing", () => {
+test("an empty trace has zero counts and no availability", () => {
   expect(figures()).toMatchObject({ writesOk: 0, lostWrites: 0, availabilityPct: null });
 });
 
-test("operations are counted once, by how they ended", () => {
+test("operations are counted once, by outcome", () => {
   expect(
     figures(
       [1, "edge", invoke("s:1")],
@@ -48,7 +48,7 @@ test("operations are counted once, by how they ended", () => {
   });
 });
 
-test("a write whose acknowledgement never reached its client is neither saved nor lost", () => {
+test("a write whose reply never reached its client is neither acknowledged nor lost", () => {
   const overwritten = [
     [0, "coordinator", view(null, 1, "active-active")],
     [1, "edge", invoke("s:1")],
@@ -68,7 +68,7 @@ test("a write whose acknowledgement never reached its client is neither saved no
   });
 });
 
-test("a conflict is seen as soon as one site has met both writes, and forgiven when it was knowing", () => {
+test("a conflict counts once one site has both writes, unless the loser was knowingly overwritten", () => {
   const met = [
     [0, "coordinator", view(null, 1, "active-active")],
     [1, "a", arrival("append", "s:1", { a: 1 }, null)],
@@ -81,7 +81,7 @@ test("a conflict is seen as soon as one site has met both writes, and forgiven w
   expect(figures(...met, known)).toMatchObject({ lostWrites: 0, silentConflicts: 0 });
 });
 
-test("under a rule that keeps every unread value, two writes that met are both alive", () => {
+test("both concurrent writes survive as siblings", () => {
   const met = (merge: string) =>
     figures(
       [0, "coordinator", { ...view(null, 1, "active-active"), merge }],
@@ -94,7 +94,7 @@ test("under a rule that keeps every unread value, two writes that met are both a
   expect(met("lww")).toMatchObject({ lostWrites: 1, silentConflicts: 1 });
 });
 
-test("what lies beyond the log of a new primary is gone at once, and back if its holder reigns again", () => {
+test("writes beyond a new primary's log are lost, but recovered if their holder is promoted again", () => {
   const written = [
     [0, "coordinator", view("a", 1)],
     [1, "a", arrival("append", "s:1", { a: 1 }, null)],
@@ -114,7 +114,7 @@ test("what lies beyond the log of a new primary is gone at once, and back if its
   expect(figures(...taken, ...reign("a", 3, { epoch: 1, lsn: 2 }))).toMatchObject({ lostWrites: 0 });
 });
 
-test("what a crash took from a leader's log before its disk had it stays gone, reign after reign", () => {
+test("a write lost from the primary's unflushed log stays lost in later epochs", () => {
   const at = (epoch: number, lsn: number) => ({ position: { epoch, lsn } });
   const reign = (epoch: number, end: object) =>
     [
@@ -134,7 +134,7 @@ test("what a crash took from a leader's log before its disk had it stays gone, r
   expect(figures(...crashed, ...reign(3, { epoch: 2, lsn: 2 }))).toMatchObject({ lostWrites: 1 });
 });
 
-test("a change of the rule judges again what has met, as the sites then show it", () => {
+test("changing the merge rule reclassifies existing conflicts", () => {
   const met = [
     [1, "a", arrival("append", "s:1", { a: 1 }, null)],
     [1, "a", done("s:1", "a")],
@@ -159,7 +159,7 @@ test("a failover is counted, a switchover is not", () => {
   ).toMatchObject({ failovers: 1 });
 });
 
-test("memory is bounded, and what leaves it is told", () => {
+test("the bounded map evicts its oldest entry and reports it", () => {
   const gone: number[] = [];
   const recent = createRecent<string, number>(2, (value) => void gone.push(value));
   recent.set("a", 1);
@@ -169,7 +169,7 @@ test("memory is bounded, and what leaves it is told", () => {
   expect([gone, [...recent.entries.values()], recent.get("b")]).toEqual([[2], [3, 4], undefined]);
 });
 
-test("a lab that runs all day remembers as many votes as can be judged", () => {
+test("the vote replay is bounded by the number of tracked writes", () => {
   const votes = createVotesUnderLww();
   const cast = Array.from({ length: writesKept + 500 }, (_, i): Line => {
     const vote = arrival("append", `s:${i}`, { a: i + 1 }, null, `s:${i}`, "increment");
@@ -177,12 +177,12 @@ test("a lab that runs all day remembers as many votes as can be judged", () => {
   });
   for (const event of traceOf(...cast)) votes.add(event);
   const kept = votes.kept();
-  // The oldest still names the one that it was put over.
+  // The oldest retained vote still references its predecessor.
   expect(kept.size).toBe(writesKept + 1);
   expect(kept.has(`s:${writesKept + 499}`)).toBe(true);
 });
 
-test("a vote of which only others have told stands on the total that its author had seen", () => {
+test("a vote reported only by replicas builds on the latest total that its author saw", () => {
   const votes = createVotesUnderLww();
   const vote = (site: string, op: string, wallMs: number, shadow: Record<string, number>): Line => {
     const kind = op.startsWith(site) ? "append" : "apply";
@@ -198,7 +198,7 @@ test("a vote of which only others have told stands on the total that its author 
   expect([...votes.kept()]).toEqual(["b:1", "a:2", "a:1"]);
 });
 
-test("reads from a city that tells nothing are judged though nobody asks, and not kept all day", () => {
+test("reads from a silent site are eventually evaluated without a query", () => {
   const readAt = (second: number): Line[] => [
     [1_000 * second, "edge", invoke(`e:${second}`, "get")],
     [1_000 * second + 5, "edge", done(`e:${second}`, "b", 1, "get", "x", null)],
@@ -214,7 +214,7 @@ test("reads from a city that tells nothing are judged though nobody asks, and no
   expect(watch.oldReads()[0]).toMatchObject({ op: "e:1", missed: "s:1" });
 });
 
-/** What the stopwatch shows at `nowMs`. */
+/** The current or latest outage at `nowMs`. */
 function outage(nowMs: number, ...lines: readonly Line[]) {
   const watch = createPodWatch([]);
   for (const event of traceOf(...lines)) watch.add(event);
@@ -232,7 +232,7 @@ const refused = (id: string, calledMs: number, endedMs: number, site = "edge") =
   ] as const;
 const ability = (canWrite: boolean) => ({ kind: "note", text: "", canWrite });
 
-test("an outage runs from the last saved write to the next, whoever was refused in between", () => {
+test("an outage runs between two acknowledged writes, whichever clients failed", () => {
   const lines = [
     ...saved("s:1", 0, 10),
     ...refused("w:1", 600, 610),
@@ -244,18 +244,18 @@ test("an outage runs from the last saved write to the next, whoever was refused 
   // A client that was never refused shows that somebody could write all along.
   expect(outage(1000, ...lines, ...saved("s:2", 900, 950))).toBeNull();
   expect(outage(1000, ...lines, ...late)).toEqual({ lastOkMs: 10, firstOkMs: 950, failed: 2 });
-  // A call of the outage that times out after its end belongs to it all the same.
+  // A call made during the outage counts towards it even if it times out afterwards.
   const timeout = [5820, "edge", notDone("unknown", "w:2", "TIMEOUT")] as const;
   expect(outage(6000, ...lines, ...late, timeout)).toEqual({ lastOkMs: 10, firstOkMs: 950, failed: 3 });
 });
 
-test("a primary that refuses nothing but answers nothing is an outage after a second", () => {
+test("an unresponsive primary counts as an outage after a second", () => {
   const lines = [...saved("s:1", 0, 10), [100, "a", invoke("s:2")]] as const;
   expect(outage(900, ...lines)).toBeNull();
   expect(outage(1200, ...lines)).toEqual({ lastOkMs: 10, firstOkMs: null, failed: 0 });
 });
 
-test("who was made slow on purpose is no outage until an answer is late even for that", () => {
+test("an injected delay extends the threshold for an outage", () => {
   const slow = [20, "coordinator", fault("link", { from: "a", to: "b", delayMs: 600 })] as const;
   const cities = ["a", "b"].map((id) => ({ id: id as SiteId, city: id, lat: 0, lon: 0 }));
   const watch = createPodWatch(cities);
@@ -263,7 +263,7 @@ test("who was made slow on purpose is no outage until an answer is late even for
   expect([watch.outage(1300), watch.outage(3600)?.lastOkMs]).toEqual([null, 10]);
 });
 
-test("what a save took, and how many answers were old, count from the break on", () => {
+test("write latency and read counts start from the first fault", () => {
   const watch = createPodWatch([]);
   const read = (id: string, calledMs: number) =>
     [
@@ -278,14 +278,14 @@ test("what a save took, and how many answers were old, count from the break on",
   expect(watch.act(2000).result).toMatchObject({ writeP50Ms: 1500, reads: 1, saved: 3 });
 });
 
-test("the stopwatch runs while no site can save a write, though nobody tries", () => {
+test("an outage reported by the coordinator counts without client traffic", () => {
   const lines = [...saved("s:1", 0, 10), [2000, "coordinator", ability(false)]] as const;
   expect(outage(20_000, ...lines)).toEqual({ lastOkMs: 10, firstOkMs: null, failed: 0 });
   const over = [21_000, "coordinator", ability(true)] as const;
   expect(outage(30_000, ...lines, over)).toEqual({ lastOkMs: 10, firstOkMs: 21_000, failed: 0 });
 });
 
-test("where one side of a cut can write, what the other is refused is no outage of everybody", () => {
+test("failures on one side of a partition are not an outage if the other can write", () => {
   const lines = [
     [0, "coordinator", ability(true)],
     ...saved("s:1", 0, 10),
@@ -294,7 +294,7 @@ test("where one side of a cut can write, what the other is refused is no outage 
   expect(outage(9000, ...lines)).toBeNull();
 });
 
-test("a reset clears every figure, conflicts and the stopwatch too, and the rule stays known", () => {
+test("a reset clears metrics, conflicts and outages but retains the merge rule", () => {
   const watch = createPodWatch([]);
   const met = [
     [1, "a", arrival("append", "s:1", { a: 1 }, null)],
@@ -310,7 +310,7 @@ test("a reset clears every figure, conflicts and the stopwatch too, and the rule
   expect(watch.figures()).toMatchObject({ writesOk: 1, lostWrites: 1, silentConflicts: 1 });
 });
 
-test("a student is told of the lost writes that he made, and of his city's clients' where he only watches", () => {
+test("students see their own lost writes, and their city's background traffic if they only watch", () => {
   const [mumbai, pune] = ["mumbai", "pune"] as SiteId[] as [SiteId, SiteId];
   const watch = createPodWatch([mumbai, pune].flatMap((site) => cities.filter(({ id }) => id === site)));
   const write = (op: string, at: string) =>
@@ -337,7 +337,7 @@ test("a student is told of the lost writes that he made, and of his city's clien
   expect(watch.savedBy()).toEqual({ mumbai: 2, pune: 2 });
 });
 
-test("what a write takes beside the city that saves it, and what in another", () => {
+test("reports local and remote write latency separately", () => {
   const watch = createPodWatch([]);
   const events = traceOf(
     [0, "mumbai", invoke("s:1")],
@@ -351,7 +351,7 @@ test("what a write takes beside the city that saves it, and what in another", ()
   expect(watch.act(1_000).result).toMatchObject({ writers: 1, nearMs: 4, farMs: 61 });
 });
 
-test("a loss is put down to what took its place where it was saved, not to what it met in passing", () => {
+test("attributes a loss to the write that replaced it at its own site", () => {
   const [mumbai, pune, delhi] = ["mumbai", "pune", "delhi"] as const;
   const watch = createPodWatch(cities.slice(0, 3));
   const events = traceOf(
@@ -368,7 +368,7 @@ test("a loss is put down to what took its place where it was saved, not to what 
   expect(watch.losses(10)).toMatchObject([{ op: "mumbai.1:1", why: { kind: "overwritten", by: pune } }]);
 });
 
-test("what a burnt disk held is lost, though its site's last lines arrive after the news of the fire", () => {
+test("writes on a lost disk are lost even if their events arrive after the fault", () => {
   const written = [
     [1, "a", arrival("append", "s:1", { a: 1 }, null)],
     [1, "a", done("s:1", "a")],
@@ -381,7 +381,7 @@ test("what a burnt disk held is lost, though its site's last lines arrive after 
   expect(figures(before, ...written.slice(0, 2), fire, ...written.slice(2))).toMatchObject({ lostWrites: 2 });
 });
 
-test("a customer who is served only after the network was healed has waited until then", () => {
+test("a client served only after the heal counts as waiting until the heal", () => {
   const watch = createPodWatch([]);
   const events = traceOf(
     [1000, "coordinator", fault("crash", { site: "a" })],

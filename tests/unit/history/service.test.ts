@@ -14,7 +14,7 @@ function served(nowMs: number, ...lines: readonly Line[]) {
   return service.read(nowMs);
 }
 
-test("a write that was quick only because the repair came is not one that was quick under the fault", () => {
+test("a write completed by the repair does not count as fast during the fault", () => {
   const { atOnce } = served(
     12_000,
     [1000, "coordinator", fault("isolate", { site: "pune" })],
@@ -31,7 +31,7 @@ test("a write that was quick only because the repair came is not one that was qu
   expect(atOnce).toEqual({ asked: 3, saved: 1 });
 });
 
-test("a customer who hears that the seat is taken waits no longer", () => {
+test("a CAS mismatch ends a client's wait", () => {
   const { customersWaitMs } = served(
     20_000,
     [1000, "coordinator", fault("crash", { site: "pune" })],
@@ -43,7 +43,7 @@ test("a customer who hears that the seat is taken waits no longer", () => {
   expect(customersWaitMs).toBe(3010);
 });
 
-test("a write from before a short fault does not show that the cluster served in it, whenever its trace comes", () => {
+test("a write issued before a short fault does not prove availability during it, even if traced late", () => {
   const { isServing } = served(
     9000,
     [2000, "coordinator", fault("crash", { site: "pune" })],

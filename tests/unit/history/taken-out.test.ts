@@ -3,7 +3,7 @@ import { createPodWatch } from "../../../lib/history/pod-watch";
 import { cities } from "../../../lib/scenario/cities";
 import { arrival, done, fault, invoke, type Line, traceOf, view } from "./events";
 
-/** A city's write of the torch, knowing so many writes of each city. */
+/** The events of a site adding or removing "Torch" with the given version vector. */
 function torch(atMs: number, site: string, f: "add" | "remove", shadow: Record<string, number>): Line[] {
   const op = `${site}.1:${atMs}`;
   return [
@@ -13,7 +13,7 @@ function torch(atMs: number, site: string, f: "add" | "remove", shadow: Record<s
   ];
 }
 
-/** What counts as taken out, where the lab hears of the writes of a cut in this order. */
+/** The elements counted as removed when a partition's writes are reported in this order. */
 function takenOut(...writes: readonly Line[][]): readonly string[] {
   const watch = createPodWatch(cities.slice(0, 3));
   const trace = traceOf(
@@ -28,11 +28,11 @@ function takenOut(...writes: readonly Line[][]): readonly string[] {
 const putIn = torch(100, "mumbai", "add", { mumbai: 1 });
 const takeOut = torch(200, "frankfurt", "remove", { mumbai: 1, frankfurt: 1 });
 
-test("a thing is taken out also where the lab hears of that before it hears who put it in", () => {
+test("an element counts as removed even if the removal is reported before the add", () => {
   expect([takenOut(putIn, takeOut), takenOut(takeOut, putIn)]).toEqual([["Torch"], ["Torch"]]);
 });
 
-test("it is back only by somebody who knew that it was out", () => {
+test("only an add that saw the removal restores the element", () => {
   const knowing = torch(300, "mumbai", "add", { mumbai: 2, frankfurt: 1 });
   const unaware = torch(300, "mumbai", "add", { mumbai: 2 });
   expect([takenOut(putIn, knowing, takeOut), takenOut(putIn, takeOut, unaware)]).toEqual([[], ["Torch"]]);

@@ -7,7 +7,7 @@ import { invoke, notDone, traceOf } from "./events";
 
 const sites = ["mumbai", "pune"] as SiteId[];
 
-/** People who ask at these times: `ms` until the answer, refused where it is negative. */
+/** Tracks each city's writes, given as [call time, latency]. A negative latency means failure. */
 function waits(asked: Readonly<Record<string, readonly (readonly [atMs: number, ms: number])[]>>) {
   const ops = createClientOps();
   const found = createWaits(sites, ops.open, () => 10);
@@ -29,7 +29,7 @@ function waits(asked: Readonly<Record<string, readonly (readonly [atMs: number, 
   return found;
 }
 
-test("a city waits from the first write that it asks for in vain until one is saved", () => {
+test("a wait runs from a city's first failed write to its next success", () => {
   const found = waits({
     mumbai: [0, 1000, 2000, 3000, 4000].map((ms) => [ms, ms === 0 || ms === 4000 ? 10 : -10] as const),
     pune: [0, 1000, 2000, 3000, 4000].map((ms) => [ms, 10] as const),
@@ -40,7 +40,7 @@ test("a city waits from the first write that it asks for in vain until one is sa
   expect(found.served(5, 5000, [outage]).slice(0, 4)).toEqual([1, 0.5, 0, 0.25]);
 });
 
-test("who has not asked for long waits no longer, and whoever is served as usual never did", () => {
+test("neither idle clients nor normal latency count as a wait", () => {
   const found = waits({
     mumbai: [
       [0, -10],
@@ -55,12 +55,12 @@ test("who has not asked for long waits no longer, and whoever is served as usual
   expect(found.longest(70_000)).toBeNull();
 });
 
-test("a write that hangs is a wait while it does", () => {
+test("a hanging write counts as a wait", () => {
   const found = waits({ mumbai: [[0, 10]], pune: [[1000, 4000]] });
   expect(found.longest(9000)).toEqual({ site: "pune", fromMs: 1000, toMs: 5000 });
 });
 
-test("whoever hears that the seat is taken has been served, and waits no longer", () => {
+test("a CAS mismatch ends a wait", () => {
   const ops = createClientOps();
   const found = createWaits(sites, ops.open, () => 10);
   const booked = (n: number, error: string) =>
@@ -80,7 +80,7 @@ test("whoever hears that the seat is taken has been served, and waits no longer"
     expect(found.longest(nowMs)).toEqual({ site: "pune", fromMs: 1000, toMs: 3010 });
 });
 
-test("the wait of people who were refused and ask no more does not grow, nor shrink later", () => {
+test("a wait stays constant once its clients stop retrying", () => {
   const found = waits({ pune: [0, 1000, 2000].map((ms) => [ms, -10] as const) });
   for (const nowMs of [2500, 6000, 60_000])
     expect(found.longest(nowMs)).toEqual({ site: "pune", fromMs: 0, toMs: 2010 });

@@ -8,8 +8,8 @@ export type WriterOf = (key: string, version: string) => number;
 type Read = { readonly by: number; readonly versions: readonly string[] };
 
 /**
- * Lists only grow, so the longest one read tells the order of its elements, and the length of any other who
- * came before whom. Elements that nobody saw came after those that somebody did.
+ * Infers dependencies from append-only lists. The longest read gives the version order, and the length of every other
+ * read places it in that order. Unobserved elements follow the observed ones.
  */
 export function orderByLists(
   all: readonly Transaction[],
@@ -54,7 +54,7 @@ function readsOf(all: readonly Transaction[]): ReadonlyMap<string, readonly Read
   return reads;
 }
 
-/** The longest list that anybody read under a key, and who read or wrote there. */
+/** The longest list read from a key, with the key's readers and writers. */
 type Growth = {
   readonly key: string;
   readonly list: readonly string[];

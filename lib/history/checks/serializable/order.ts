@@ -1,14 +1,14 @@
 import { topologicalOrder } from "../orders";
 
-/** Who came before whom, and what shows it. */
+/** `from` must precede `to`, for the reason in `why`. */
 type Reason = { readonly from: number; readonly to: number; readonly why: string };
 
-/** An order of transactions as far as their reads show it. */
+/** The dependencies between transactions, inferred from their reads. */
 export type Order = {
   readonly put: (from: number, to: number, why: string) => void;
-  /** The transactions in an order that keeps to it; null where there is none. */
+  /** A topological order, or null if there is a cycle. */
   readonly sorted: () => readonly number[] | null;
-  /** A short way from one transaction back to itself. */
+  /** A short dependency cycle. */
   readonly cycle: () => readonly Reason[];
   readonly after: (node: number) => Iterable<number>;
   readonly before: (node: number) => readonly number[];
@@ -21,7 +21,7 @@ export function createOrder(size: number): Order {
   let edges = 0;
   const sort = () => topologicalOrder(size, (node) => before[node] ?? []);
 
-  /** Breadth first, so that no shorter way leads back to where it began. */
+  /** Breadth-first search. */
   function wayBack(start: number): readonly Reason[] {
     const cameFrom = new Map<number, number>();
     const next = [start];
@@ -58,7 +58,7 @@ export function createOrder(size: number): Order {
     cycle() {
       const ways = sort().cycle.slice(0, 30).map(wayBack);
       const shortest = ways.reduce((best, way) => (way.length < best.length ? way : best), ways[0] ?? []);
-      // It is told from whoever called first.
+      // Start the cycle at the earliest transaction.
       const first = shortest.findIndex(({ from }) => shortest.every((other) => other.from >= from));
       return [...shortest.slice(first), ...shortest.slice(0, Math.max(0, first))];
     },

@@ -4,7 +4,7 @@ import type { WriterOf } from "./lists";
 import type { Order } from "./order";
 import { gather, type Transaction } from "./transaction";
 
-/** A read of what one transaction wrote (-1: of what was there at the start), and who else wrote that key. */
+/** A reads-from edge (`writer` is -1 for the initial state), with the key's other writers. */
 type Seen = {
   readonly key: string;
   readonly reader: number;
@@ -13,9 +13,9 @@ type Seen = {
 };
 
 /**
- * Registers do not tell in which order their values came. But whoever else wrote the key came before the write that
- * a read saw, or after the read, and what is known already often leaves one of the two. Where nothing follows any
- * more, values are taken to have come in the order of time; if that explains the reads, it is an order.
+ * Registers do not reveal their version order. However, every other writer of a key precedes the write that a read
+ * saw or follows the read, and known dependencies often force the choice. When inference stalls, completion order is
+ * guessed; any order that explains the reads is a valid witness.
  */
 export function orderByValues(
   all: readonly Transaction[],
@@ -44,7 +44,7 @@ export function orderByValues(
   let hasChosen = false;
   for (let left = budget; ; ) {
     const sorted = order.sorted();
-    // A cycle that a choice brought about proves nothing.
+    // A cycle that follows a guess proves nothing.
     if (sorted === null) return hasChosen ? "open" : "contradicted";
     if (explains(byAnswer, seen, order) || explains(sorted, seen, order)) return "explained";
     left -= words * (all.length + order.size()) + seen.length;
@@ -84,7 +84,7 @@ function seenOf(all: readonly Transaction[], writerOf: WriterOf): readonly Seen[
   );
 }
 
-/** True when values that came in this order leave no cycle: then every read has its place between two of them. */
+/** True if this version order leaves the dependency graph acyclic. */
 function explains(candidate: readonly number[], seen: readonly Seen[], order: Order): boolean {
   const place = new Map(candidate.map((at, i) => [at, i]));
   const later = (a: number, b: number) => (place.get(a) ?? -1) - (place.get(b) ?? -1);
@@ -106,7 +106,7 @@ function explains(candidate: readonly number[], seen: readonly Seen[], order: Or
   );
 }
 
-/** For each transaction a bit for everyone that comes after it. */
+/** The transitive closure, as one bitset of successors per transaction. */
 function reachOf(sorted: readonly number[], order: Order, words: number): Uint32Array {
   const reach = new Uint32Array(sorted.length * words);
   for (const at of [...sorted].reverse()) {

@@ -8,13 +8,13 @@ import { realTimeOrder } from "./real-time";
 import { orderByValues } from "./registers";
 import { type Absurdity, goThrough, stepsOf, type Transaction, transactionOf } from "./transaction";
 
-/** Steps of a search that tries whole orders cost more than those that compare two transactions. */
+/** Capped separately, because a search step costs more than comparing two transactions. */
 const searchMost = 1_000_000;
 
 /**
- * Serializability (Adya; for recorded histories Kingsbury & Alvaro, Elle): some order of the transactions, one after
- * the other, explains every read. Reads show who came before whom; a cycle in that is the proof that there is none.
- * The verdict is about serializability alone; the text also says whether the history is strictly serializable.
+ * Serializability (Adya; for recorded histories Kingsbury & Alvaro, Elle): some serial order of the transactions
+ * explains every read. Reads imply dependencies, and a cycle proves a violation. The verdict covers serializability
+ * only; the text also reports strict serializability.
  */
 export function checkSerializable(ops: readonly ForeignOp[], budget: number): Finding {
   const finding = findSerialOrder(ops, budget);
@@ -106,7 +106,7 @@ function absurdity({ ops, text }: Absurdity, steps: number): Finding {
 
 const nameOf = (key: string, version: string) => `${key}\n${version}`;
 
-/** Who wrote each version of each key; where reads cannot tell, why. */
+/** Maps each version to its writer, or returns the reason why that is ambiguous. */
 function writersOf(given: readonly Transaction[]): ReadonlyMap<string, Transaction> | string {
   const writers = new Map<string, Transaction>();
   for (const transaction of given) {
@@ -167,8 +167,8 @@ type Registers = Readonly<Record<string, string>>;
 const starts = ["null", "0"];
 
 /**
- * Where a value was written more than once, reads do not say whose they saw. An order in real time can still be
- * searched for; that none is found proves nothing, since serializable transactions may keep to another one.
+ * Fallback for duplicate values, where reads cannot be matched to writes. Searches real-time orders only, so a
+ * failure does not disprove serializability.
  */
 function searchSerialOrder(given: readonly Transaction[], why: string, budget: number): Finding {
   const timed = given

@@ -13,9 +13,9 @@ type Step = {
 export type Transaction = {
   readonly op: ForeignOp;
   readonly steps: readonly Step[];
-  /** What each key held when it came. */
+  /** External reads: what each key held before the transaction. */
   readonly met: Map<string, readonly string[]>;
-  /** What it left in each key that it wrote. */
+  /** Its final writes, per key. */
   readonly wrote: Map<string, readonly string[]>;
 };
 
@@ -30,7 +30,7 @@ const names: Readonly<Record<string, Step["f"]>> = {
   read: "r",
 };
 
-/** The steps of a transaction; null where a value is no list of steps. */
+/** Parses a transaction's steps. Null if the value is not a list of steps. */
 export function stepsOf(value: Json, isLists = true): readonly Step[] | null {
   if (!Array.isArray(value)) return null;
   const steps: Step[] = [];
@@ -56,7 +56,7 @@ export function transactionOf(op: ForeignOp, isLists: boolean): Transaction {
   return { op, steps, met: new Map(), wrote: new Map() };
 }
 
-/** Goes through the steps: each must see what those before it left. Notes what was met and written. */
+/** Checks that each read reflects the transaction's earlier steps. Fills in `met` and `wrote`. */
 export function goThrough({ op, steps, met, wrote }: Transaction): Absurdity | null {
   for (const { f, key, versions } of steps) {
     const own = wrote.get(key) ?? [];
@@ -92,7 +92,7 @@ export function shown(versions: readonly string[]): string {
   return text.length > 60 ? `… ${text.slice(-60)}` : text;
 }
 
-/** What a transaction did, in a few words; null where a value is none. */
+/** Summarises a transaction. Null if the value is not one. */
 export function transactionWords(value: Json): string | null {
   const steps = stepsOf(value);
   if (steps === null || steps.length === 0) return null;
@@ -100,7 +100,6 @@ export function transactionWords(value: Json): string | null {
   return steps.map(({ f, key, versions }) => `${verbs[f]} ${key} ${shown(versions)}`).join(", ");
 }
 
-/** Adds to the list that a map has under a name. */
 export function gather<Value>(lists: Map<string, Value[]>, name: string, value: Value): void {
   const list = lists.get(name);
   if (list === undefined) lists.set(name, [value]);

@@ -1,12 +1,11 @@
 import type { CheckOp } from "../../../../lib/history/checks/record";
 import type { Json } from "../../../../lib/kernel/json";
 
-/** One key as the definition has it: the version and the value, and nothing clever. */
 type Held = { readonly version: string | null; readonly value: Json };
 
 /**
- * True when some order of the operations explains every answer and keeps to `mustPrecede`: by trying all
- * of them. Operations of unknown outcome may be left out.
+ * Brute-force oracle: true if some order that respects `mustPrecede` explains every response. Operations with an
+ * unknown outcome may be omitted.
  */
 export function someOrderExplains(
   ops: readonly CheckOp[],
@@ -44,7 +43,7 @@ function after(held: Held, op: CheckOp): Held | null {
   }
 }
 
-/** Real time, intervals closed. */
+/** Real-time order, with closed intervals. */
 export function inRealTime(a: CheckOp, b: CheckOp): boolean {
   return a.ret < b.call;
 }

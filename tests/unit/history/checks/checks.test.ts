@@ -32,14 +32,14 @@ const write = op("a:1", { callMs: 0, retMs: 10 });
 const read = (id: string, version: string | null, callMs: number) =>
   op(id, { f: "get", version, value: version, callMs, retMs: callMs + 1 });
 
-test("a property that nothing could have shown has no evidence; one that has no meaning says so", () => {
+test("an unexercised property has no evidence, and an inapplicable one is not promised", () => {
   expect(checked("linearizable", [], [write]).verdict).toBe("no-evidence");
   expect(checked("monotonic-reads", [], [write, read("b:1", "a:1", 20)]).verdict).toBe("no-evidence");
   const many = { mode: "active-active" };
   expect(checked("split-brain", [], [write], many)).toMatchObject({ verdict: "not-promised", witness: null });
 });
 
-test("a violation that the cluster never promised to avoid is still a violation, and says so", () => {
+test("a violation of a property that is not guaranteed is reported with a caveat", () => {
   const stale = [write, read("b:1", null, 50)];
   const promised = checked("linearizable", [], stale, { mode: "single" });
   const local = checked("linearizable", [], stale, { preset: "postgres-async", readFrom: "local" });
@@ -49,7 +49,7 @@ test("a violation that the cluster never promised to avoid is still a violation,
   expect(local.witness).toEqual({ ops: ["a:1", "b:1"] });
 });
 
-test("a read of a write that was refused is a violation by itself", () => {
+test("reading a rejected write is a violation", () => {
   const refused = op("a:1", { status: "fail", error: "NO_PRIMARY", version: null });
   for (const check of ["linearizable", "causal", "sequential"] as const) {
     const { verdict, text } = checked(check, [], [refused, { ...read("b:1", "a:1", 20), value: "a:1" }]);
@@ -69,7 +69,7 @@ test("a write of unknown outcome may take effect late, once, or never; an unknow
   expect(verdict(read("b:1", "a:1", 30), read("b:2", "c:1", 40), read("b:3", "a:1", 50))).toBe("violated");
 });
 
-test("a clock that is known to 40 ms makes two operations concurrent where it must", () => {
+test("a combined clock error of 40 ms makes nearby operations concurrent", () => {
   const ops = [write, read("b:1", null, 30)];
   const sure = [...written, ...traceOf([30, "pune", invoke("b:1", "get")])];
   const unsure = sure.map((event) => ({ ...event, errMs: 20 }));
@@ -77,7 +77,7 @@ test("a clock that is known to 40 ms makes two operations concurrent where it mu
   expect(checked("linearizable", unsure, ops).verdict).toBe("holds");
 });
 
-test("by the log alone a session reads backwards: the trace tells what two readings cannot", () => {
+test("log order reveals a non-monotonic read that responses alone do not", () => {
   const at = (id: string, lsn: number) => ({
     ...arrival("append", id, { mumbai: lsn }, null),
     position: { epoch: 1, lsn },
@@ -103,7 +103,7 @@ test("a clock that jumps back makes a session's own later write lose", () => {
   expect(checked("read-your-writes", met, ops, { mode: "active-active" }).verdict).toBe("violated");
 });
 
-test("a write that was asked of one leader and saved by the next is no split brain", () => {
+test("a write sent under one primary and acknowledged by the next is not split brain", () => {
   const events = traceOf(
     [0, "pune", invoke("p:1")],
     [500, "mumbai", invoke("m:1")],

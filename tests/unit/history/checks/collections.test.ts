@@ -8,7 +8,7 @@ import { canonicalJson, type Json } from "@/lib/kernel/json";
 
 type Step = (state: Json, op: ForeignOp) => Json | undefined;
 
-/** True when some order in real time explains every answer, by trying all; who got no answer may be left out. */
+/** Brute-force oracle. Operations with an unknown outcome may be omitted. */
 function isLinearizable(left: readonly ForeignOp[], step: Step, state: Json): boolean {
   if (left.every(({ status }) => status === "info")) return true;
   return left.some((op) => {
@@ -45,7 +45,7 @@ function operation(
 
 const same = (a: Json, b: Json) => canonicalJson(a) === canonicalJson(b);
 
-test("a compare-and-set register that starts with nil gets the verdict of trying every order", () => {
+test("the compare-and-set checker matches brute force for a register starting at nil", () => {
   const step: Step = (state, { f, in: given, out }) => {
     if (f === "write") return given;
     if (f === "read") return same(state, out) ? state : undefined;
@@ -81,7 +81,7 @@ test("a compare-and-set register that starts with nil gets the verdict of trying
   });
 });
 
-/** What each collection does when it is one copy, and operations on it that often make sense. */
+/** Each collection's sequential specification, and a generator of plausible operations. */
 const collections: readonly {
   readonly name: string;
   readonly check: (ops: readonly ForeignOp[]) => Finding;
@@ -140,7 +140,7 @@ const collections: readonly {
 ];
 
 for (const { name, check, start, step, operationOf } of collections) {
-  test(`a ${name} that one copy explains is never called broken`, () => {
+  test(`a linearizable ${name} history is never reported as violated`, () => {
     const seen = { explained: 0, violated: 0 };
     fc.assert(
       fc.property(drafts, (all) => {
@@ -167,10 +167,10 @@ const at = (time: number) =>
   ({ id: String(time), key: "", call: time, ret: time + 0.5, status: "ok" }) as const;
 const did = (time: number, f: string, value: Json): ForeignOp => ({ ...at(time), f, in: value, out: value });
 
-test("what was saved and is gone, what nobody put there, and what came out twice are named", () => {
+test("names lost, unexpected and duplicated elements", () => {
   const gone = checkSet([did(0, "add", 7), did(1, "read", [7]), did(2, "read", [])]);
   expect(gone).toMatchObject({ verdict: "violated", ops: ["0", "2"] });
-  // A read may be late, as long as the last one has it.
+  // A stale read is allowed if the last read contains the element.
   expect(checkSet([did(0, "add", 7), did(1, "read", []), did(2, "read", [7])]).verdict).toBe("holds");
   expect(checkSet([did(0, "add", 7), did(1, "read", [7, 8])]).text).toContain("8, which nobody added");
   expect(checkCounter([did(0, "add", 2), did(1, "read", 3)]).text).toContain(

@@ -8,7 +8,7 @@ import type { TraceEvent } from "../../../../lib/protocol/trace";
 import { planOf } from "../../../../lib/scenario/plan";
 import { type Run, runPlan } from "../../../../lib/sim/run";
 
-/** A run in which everything is in order: reads at the primary, no faults, three sessions on two keys. */
+/** A fault-free run with three sessions on two keys. */
 function correctRun(cluster: object): Run {
   const traffic = ["mumbai", "pune", "frankfurt"].map((site, i) => ({
     ...{ session: `s${i}`, site, everyMs: 400, toMs: 6000, keys: ["x", "y"], mix: { put: 50, get: 50 } },
@@ -41,7 +41,6 @@ function verdict(check: CheckName, { ops, ...rest }: Evidence): string {
 const oneWriter = evidenceOf(correctRun({ preset: "postgres-async", readFrom: "primary" }));
 const isOk = (op: ReportOp, f: string) => op.status === "ok" && op.f === f;
 
-/** The planted defect: one operation answers otherwise. */
 function answering(evidence: Evidence, wrong: ReportOp, change: Partial<ReportOp>): Evidence {
   return { ...evidence, ops: evidence.ops.map((op) => (op === wrong ? { ...op, ...change } : op)) };
 }
@@ -70,7 +69,7 @@ const staleRead = (evidence: Evidence): Evidence => {
   return answering(evidence, read, { version: first.id, value: first.arg });
 };
 
-/** Own write, then a read of the state before anybody wrote. */
+/** A session reads the initial state after its own write. */
 const forgottenWrite = (evidence: Evidence): Evidence => {
   const write = must(writesOn(evidence, "x")[0], "somebody wrote x");
   const read = must(
@@ -91,7 +90,7 @@ const backInTime = (evidence: Evidence): Evidence => {
   return answering(evidence, last, { version: must(oldest, "x was written").id });
 };
 
-/** The places of two writes of one session in the log are swapped. */
+/** Swaps the log positions of two writes by one session. */
 const writesSwapped = (evidence: Evidence): Evidence => {
   const [first, second] = writesOn(evidence, "x").filter((op) => op.session === "s0");
   const swap = new Map([
@@ -213,8 +212,8 @@ const lostAfterAck = (evidence: Evidence): Evidence => {
   return { ...evidence, ops: [...evidence.ops, { ...read, ...late, id: "late:1", session: "late" }] };
 };
 
-describe("one planted defect for every property, in a run that has none", () => {
-  test("the run itself holds whatever it is asked", () => {
+describe("each check catches a defect injected into a correct run", () => {
+  test("the unmodified run passes every check", () => {
     const before = checkNames
       .filter((name) => name !== "convergence")
       .map((name) => verdict(name, oneWriter));
@@ -243,7 +242,7 @@ describe("one planted defect for every property, in a run that has none", () => 
     expect(verdict(check, plant(oneWriter))).toBe("violated");
   });
 
-  test("lost-update is violated when a merge rule drops what it had kept", () => {
+  test("lost-update is violated when the merge rule drops a concurrent write", () => {
     const votes = ["mumbai", "pune"].map((site, i) => ({
       ...{ atMs: 1000, do: "op", session: `v${i}`, site },
       op: { f: "put", key: "x", value: site },

@@ -17,7 +17,7 @@ type Draft = {
   readonly isUnknown: boolean;
 };
 
-/** Up to seven operations of up to three sessions, answers chosen so that about half of them make sense. */
+/** Up to seven operations by up to three sessions, generated so that about half the histories are valid. */
 function histories(functions: readonly string[], keys: readonly string[]): fc.Arbitrary<History> {
   const small = fc.integer({ min: 0, max: 3 });
   const draft = fc.record({
@@ -62,7 +62,7 @@ function valueMadeBy(write: Draft | undefined) {
   return write.f === "increment" ? write.from + 1 : write.to % 4;
 }
 
-/** How often each verdict came, so that a generator that never violates anything does not pass for a proof. */
+/** Compares a checker with an oracle, and counts verdicts to catch a generator that never yields violations. */
 function tally(arbitrary: fc.Arbitrary<History>, judge: (history: History) => [string, boolean]): object {
   const seen = { holds: 0, violated: 0 };
   fc.assert(
@@ -82,7 +82,7 @@ const manyOfBoth = {
   violated: expect.toSatisfy((n: number) => n > 50),
 };
 
-test("linearizability of reads and blind writes is what trying all orders says", () => {
+test("linearizability of reads and blind writes matches brute force", () => {
   const seen = tally(histories(["put", "get", "get"], ["x"]), (history) => [
     checkLinearizable(history, 1_000_000).verdict,
     someOrderExplains(history.ops, inRealTime),
@@ -90,7 +90,7 @@ test("linearizability of reads and blind writes is what trying all orders says",
   expect(seen).toEqual(manyOfBoth);
 });
 
-test("linearizability of compare-and-set and counters is what trying all orders says", () => {
+test("linearizability of compare-and-set and counters matches brute force", () => {
   for (const functions of [
     ["put", "cas", "get"],
     ["increment", "increment", "get"],
@@ -103,7 +103,7 @@ test("linearizability of compare-and-set and counters is what trying all orders 
   }
 });
 
-test("sequential consistency over two keys is what trying all orders says", () => {
+test("sequential consistency over two keys matches brute force", () => {
   for (const functions of [
     ["put", "get", "get"],
     ["put", "cas", "get"],
@@ -116,7 +116,7 @@ test("sequential consistency over two keys is what trying all orders says", () =
   }
 });
 
-test("a search that its budget ends says so, and never that the property holds", () => {
+test("an exhausted search budget gives the verdict unknown", () => {
   const hot = Array.from(
     { length: 40 },
     (_, i): CheckOp => ({

@@ -7,7 +7,7 @@ import { canonicalJson, type Json } from "@/lib/kernel/json";
 type Step = readonly [string, string, Json];
 type State = Readonly<Record<string, Json>>;
 
-/** A transaction done by the definition: what it leaves, and its steps with what they read. */
+/** Returns the state after a transaction, and its steps with the reads filled in. */
 function done(
   state: State,
   steps: readonly Step[],
@@ -21,7 +21,7 @@ function done(
   return { state: now, steps: seen };
 }
 
-/** True when some order of the transactions explains every read, by trying all; who got no answer may be left out. */
+/** Brute-force oracle. Transactions with an unknown outcome may be omitted. */
 function isSerializable(left: readonly ForeignOp[], isStrict = false, state: State = {}): boolean {
   if (left.every(({ status }) => status === "info")) return true;
   return left.some((op) => {
@@ -36,12 +36,12 @@ function isSerializable(left: readonly ForeignOp[], isStrict = false, state: Sta
 const stepDraft = fc.record({ isRead: fc.boolean(), key: fc.constantFrom("x", "y") });
 const draft = fc.record({
   steps: fc.array(stepDraft, { minLength: 1, maxLength: 3 }),
-  /** How many transactions before it, it does not see: none in an honest system. */
+  /** How many preceding transactions it misses: 0 in a correct system. */
   behind: fc.constantFrom(0, 0, 0, 0, 1, 2, 3),
   hasAnswer: fc.integer({ min: 0, max: 6 }).map((n) => n > 0),
 });
 
-/** Transactions one after the other, some of which read an older state than they write to. */
+/** Sequential transactions, some of which read a stale snapshot. */
 function historyOf(
   drafts: readonly (typeof draft extends fc.Arbitrary<infer Draft> ? Draft : never)[],
   write: string,
@@ -84,7 +84,7 @@ for (const write of ["append", "w"]) {
     expect(seen.size).toBe(2);
   });
 
-  test(`transactions that ${write} get the verdict of trying every order`, () => {
+  test(`the verdict for ${write} transactions matches brute force`, () => {
     const verdicts: Record<string, number> = {};
     fc.assert(
       fc.property(fc.array(draft, { minLength: 2, maxLength: 6 }), (drafts) => {
@@ -98,12 +98,12 @@ for (const write of ["append", "w"]) {
     );
     expect(verdicts.holds).toBeGreaterThan(50);
     expect(verdicts.violated).toBeGreaterThan(50);
-    // An answer may stay open, but rarely does where every order can be tried.
+    // `unknown` is allowed, but should be rare for histories this small.
     expect(verdicts.unknown ?? 0).toBeLessThan(20);
   });
 }
 
-test("where a value was written twice an order is searched for, and none found proves nothing", () => {
+test("duplicate values fall back to a search, whose failure gives unknown", () => {
   const txn = (id: number, ...steps: readonly Step[]): ForeignOp => {
     const value = steps as unknown as Json;
     return {
@@ -120,7 +120,7 @@ test("where a value was written twice an order is searched for, and none found p
   const twice = [txn(0, ["r", "x", 0], ["w", "x", 1]), txn(1, ["w", "x", 2]), txn(2, ["w", "x", 1])];
   expect(checkSerializable([...twice, txn(3, ["r", "x", 1])], 1e6).verdict).toBe("holds");
   expect(checkSerializable([...twice, txn(3, ["r", "x", 2])], 1e6).verdict).toBe("unknown");
-  // Nothing can be a value too, and so can a list.
+  // Nil and lists are valid register values.
   const nothing = [txn(0, ["w", "x", 1]), txn(1, ["w", "x", null]), txn(2, ["r", "x", null])];
   expect(checkSerializable(nothing, 1e6).verdict).toBe("holds");
   expect(checkSerializable([txn(0, ["w", "x", [1, 2]]), txn(1, ["r", "x", [1, 2]])], 1e6).verdict).toBe(

@@ -23,7 +23,7 @@ const oneWriter = {
   ...{ primary: "pune" as SiteId, members: [], mode: "active-passive", merge: "lww" },
 } as TraceEvent;
 
-test("with one writer the place in the log is the order, however often a write arrives there", () => {
+test("log position defines the order, even if a write is traced more than once", () => {
   const order = versionOrderOf([
     oneWriter,
     arrival("a:1", 1, 1),
