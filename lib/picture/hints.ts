@@ -5,13 +5,11 @@ import type { SitePicture } from "../protocol/lab/picture";
 import { isHere, type View } from "../protocol/view";
 import { listOf } from "../protocol/words";
 
-/** Sentences shown at most; the first cuts are as good as all. */
 const hintsMax = 6;
 
 /**
- * What the console says about the links that are down. Where every site passes on what it has
- * received, a cut link with a path around it stops nothing: that path is named. With one writer,
- * what counts is who no longer hears the primary.
+ * Console hints about cut links. Active-active sites forward updates, so the hint names any path around the cut. With
+ * a primary, it names the sites that have lost contact with it.
  */
 export function hintsFor(
   view: View,
@@ -21,11 +19,11 @@ export function hintsFor(
 ): string[] {
   if (view.cluster.mode !== "active-active") return oneWriterHints(view, faults, live, cityOf);
   function hintsOn(from: SiteId, to: SiteId): string[] {
-    // A cut in both directions is told once.
+    // Report a bidirectional cut once.
     return from > to && isSevered(faults, to, from) ? [] : aroundHint(faults, live, from, to, cityOf);
   }
   const hints: string[] = [];
-  // It stops when it has enough: a class cut in two has hundreds of cuts, and each hint searches for a way around.
+  // Stop early: a partitioned class has hundreds of cut links, and each hint runs a path search.
   for (const from of live)
     for (const to of live) {
       if (isSevered(faults, from, to)) hints.push(...hintsOn(from, to));
@@ -39,7 +37,7 @@ type Copying = {
   readonly sites: readonly Pick<SitePicture, "id" | "city" | "status" | "role">[];
 };
 
-/** After a change of system every site copies the seed (C62). Where all that are here wait for that copy, it never comes by itself. */
+/** After a reconfiguration every site syncs from the seed (C62). Returns it if all present sites are stuck waiting. */
 function awaitedSeed({ view, sites }: Copying) {
   const here = sites.filter(isHere);
   const isStuck = here.length > 0 && here.every(({ role }) => role === "rebuilding");
@@ -48,13 +46,13 @@ function awaitedSeed({ view, sites }: Copying) {
 
 const waitsFor = (city: string) => `Every site is waiting to copy the data from ${city}`;
 
-/** For whoever looks on: whom a pod waits for in vain; null where it does not. */
+/** For spectators: names the seed on which the pod is stuck, or null. */
 export function whomAllWaitFor(pod: Copying): string | null {
   const seed = awaitedSeed(pod);
   return seed === undefined ? null : `${waitsFor(seed.city)}.`;
 }
 
-/** The same for whoever can help. */
+/** For the operator: also says how to recover. */
 export function whyAllWait(pod: Copying): string | null {
   const seed = awaitedSeed(pod);
   if (seed === undefined) return null;
@@ -75,7 +73,7 @@ function aroundHint(
   return [`Updates still travel ${cities}, around the cut link ${cityOf(from)} – ${cityOf(to)}.`];
 }
 
-/** More cities than these are counted. */
+/** Longer lists are shown as a count. */
 const namedMost = 3;
 
 function oneWriterHints(
@@ -99,7 +97,7 @@ function oneWriterHints(
   ].filter((hint) => hint !== false);
 }
 
-/** Fewest hops over links that are not severed; null when there is no way at all. */
+/** Breadth-first search over intact links. Null if there is no path. */
 function shortestPath(
   faults: FaultState,
   live: readonly SiteId[],
@@ -124,10 +122,7 @@ function shortestPath(
   return null;
 }
 
-/**
- * Sites that injected cuts keep from the rest: where the live sites fall apart, every one outside
- * the part that holds the primary, or outside the largest part where there is none.
- */
+/** Live sites outside the main side of a partition: the primary's side or, without a primary, the largest. */
 export function partitionedSites(
   primary: SiteId | null,
   faults: FaultState,

@@ -22,7 +22,7 @@ import { hintsFor, partitionedSites } from "./hints";
 
 const conflictCharsMost = 300;
 
-/** A pod as it stands: plain data, whoever runs it. */
+/** A pod's current state as plain data, whether it is live, simulated or recorded. */
 export type PodNow = {
   readonly id: PodId;
   /** Its sites, in pod order. */
@@ -30,11 +30,11 @@ export type PodNow = {
   readonly faults: FaultState;
   readonly trafficPerSec: number;
   readonly coordinator: CoordinatorSnapshot;
-  /** Sites that somebody holds, whether the tab is open or not. */
+  /** Sites assigned to a seat, whether or not its tab is open. */
   readonly held: ReadonlySet<SiteId>;
-  /** Cities that use the pod without being in it, and the site that each asks. */
+  /** Client-only cities, and the site that each uses. */
   readonly customers: ReadonlyMap<SiteId, SiteId>;
-  /** Everybody writes as a customer of the application. A cut between sites then holds up only their own cities. */
+  /** All writes are routed through the edge, so a partition blocks only the cities that host sites. */
   readonly isRouted: boolean;
   /** Sites whose engine runs and can be reached from outside the pod's own network. */
   readonly running: ReadonlySet<SiteId>;
@@ -42,23 +42,22 @@ export type PodNow = {
   readonly unreachable?: readonly SiteId[];
   /** The act sends students offline. A site that the lab isolates for its student is shown like one that is offline. */
   readonly isHandsOn?: boolean;
-  /** What the connected seats last said of themselves. */
+  /** The latest report from each connected seat. */
   readonly reports: ReadonlyMap<SiteId, SeatReport>;
   readonly lastSavedMs: number | null;
   readonly cut: Cut | null;
-  /** What each site says that it is, whether the coordinator hears it or not. */
+  /** Each site's self-reported role, even if the coordinator cannot reach it. */
   readonly roles: ReadonlyMap<string, Role>;
   readonly nowMs: number;
 };
 
-/** Everything a pod's picture is drawn from. */
 type PictureSources = PodNow & {
   readonly figures: PodFigures;
   readonly meetings: readonly Meeting[];
   readonly outage: Outage | null;
 };
 
-/** Draws one pod. Pure: the same sources give the same picture, whatever clock the pod runs under. */
+/** Builds the snapshot of a pod that the UI renders. Pure, so it works under real and virtual time. */
 export function pictureOf(sources: PictureSources): PodPicture {
   const { cities, faults, coordinator, held, running, reports } = sources;
   const { view } = coordinator;
@@ -99,7 +98,7 @@ export function pictureOf(sources: PictureSources): PodPicture {
   };
 }
 
-/** Why no site at all can save a write now, as one sentence; null while one can. */
+/** One sentence on why no site can accept a write, or null if one can. */
 export function whyNobodyWrites(sources: PodNow): string | null {
   const sites = sources.cities.map(({ id }) => id);
   const whole = { name: "", sites, saved: 0, lastMs: sources.lastSavedMs };
@@ -108,7 +107,7 @@ export function whyNobodyWrites(sources: PodNow): string | null {
   return sides.map(({ name, why }) => (name === "" ? `${why}` : `${name}: ${why}`)).join("; ");
 }
 
-/** Whether a whole pod is at work: every reachable site is heard and has reported, and wherever a write belongs it is saved. */
+/** True if every reachable site is alive and has reported, and every site that should accept writes does. */
 export function isAtWork(sources: PodNow): boolean {
   const { coordinator, reports } = sources;
   const isAlive = (site: SiteId) =>
@@ -138,7 +137,7 @@ function sidesFrom(now: PodNow) {
   };
 }
 
-/** Tabs report what met, so a name or a key may be anything. */
+/** Truncates the text, because names and keys come from untrusted tabs. */
 function conflictPicture(meeting: Meeting, nameOf: (site: string) => string): ConflictPicture {
   const text = meetingSentence(meeting, nameOf).slice(0, conflictCharsMost);
   const plain = plainMeeting(meeting, nameOf).slice(0, conflictCharsMost);
@@ -157,12 +156,12 @@ type Standing = {
   readonly isWorking: boolean;
 };
 
-/** What is certain comes before what is suspected; an injected cut is named only where nothing is worse. */
+/** Certain states take priority over suspected ones. A partition is shown only if nothing worse applies. */
 function statusOf({ isHeld, belief, report, isCutOff, isWorking }: Standing): Status {
   if (!isHeld) return "empty";
-  // The coordinator calls a site it has never heard of empty; somebody does hold this one.
+  // The coordinator reports a site that never connected as empty, but this one has a seat.
   const believed = belief === null || belief.status === "empty" ? "dead" : belief.status;
-  // A site that is cut off looks dead to the coordinator, although it works on.
+  // A partitioned site looks dead to the coordinator although it is running.
   if (believed === "dead" && isWorking && isCutOff) return "partitioned";
   if (believed === "dead" || believed === "asleep") return believed;
   if (report?.diverged === true) return "diverged";
@@ -198,7 +197,7 @@ function cannotWrite(status: Status, report: SeatReport | null): string | null {
   return report === null ? "Its tab is closed or cannot reach the server." : report.cannotWrite;
 }
 
-/** From the best to the worst a person would want. */
+/** From best to worst. */
 const paths = ["memory", "direct", "turn", "relay"] as const;
 
 function worstPath(report: SeatReport): SitePicture["via"] {
@@ -207,32 +206,32 @@ function worstPath(report: SeatReport): SitePicture["via"] {
   );
 }
 
-/** What the sides of a cut are judged by. */
+/** The inputs for deciding which sides of a partition can write. */
 export type SideSources = {
   readonly view: View;
-  /** What each site says that it is. */
+  /** Each site's self-reported role. */
   readonly roles: ReadonlyMap<string, Role>;
-  /** Why a write at this site would not be saved now; null when it would, absent where nobody is there to ask. */
+  /** Why each running site would reject a write, or null if it would accept one. */
   readonly refusals: ReadonlyMap<SiteId, string | null>;
-  /** The site that serves each customer. */
+  /** The site that serves each client-only city. */
   readonly customers: ReadonlyMap<SiteId, SiteId>;
-  /** The sites that the application's customers reach; null where everybody writes in a city of their own. */
+  /** The sites that routed clients can reach. Null if every client writes at its own site. */
   readonly reached: ReadonlySet<SiteId> | null;
-  /** By how much injected delays may lengthen an answer: a slow one is no outage. */
+  /** The response time that injected delays may add. A slow response is not an outage. */
   readonly slowedMs: number;
   readonly nowMs: number;
 };
 
-/** A side that saved a write this recently, in ms, counts as able to write. */
+/** A side that acknowledged a write this recently counts as writable. */
 const justNowMs = 1_000;
 
-/** Draws the sides of a cut that still have a running site; none where only one side has. */
+/** Snapshots of the sides that have a running site. Empty unless there are at least two. */
 export function sidePictures(sides: readonly SideSaved[], sources: SideSources): SidePicture[] {
   const living = sides.filter(({ sites }) => sites.some((site) => sources.refusals.has(site)));
   return living.length > 1 ? judgedSides(living, sources) : [];
 }
 
-/** What each part can do, and why not. */
+/** Whether each side can write and, if not, why. */
 function judgedSides(sides: readonly SideSaved[], sources: SideSources): SidePicture[] {
   const judged = sides.map((side) => {
     const { name, sites, saved } = side;
@@ -243,7 +242,7 @@ function judgedSides(sides: readonly SideSaved[], sources: SideSources): SidePic
   });
   const { reached } = sources;
   if (reached === null) return judged;
-  // A city without a site can use a leader on either side, if the edge reaches it; one with a site is behind the cut.
+  // A client-only city can use a primary on either side if the edge reaches it. A city with a site cannot.
   const canWrite = judged.some((side) => side.canWrite && side.leaders.some((site) => reached.has(site)));
   const why = canWrite ? null : "Clients cannot reach a site that accepts writes";
   const hasCustomers = ({ cities }: SidePicture) => cities.some((city) => sources.customers.has(city));
@@ -258,8 +257,8 @@ function leadersOf({ sites }: SideSaved, { view, roles, refusals }: SideSources)
 }
 
 /**
- * Why nobody on this side can save a write. A missing quorum follows from the size of the side, and so is known
- * before the sites have noticed the cut.
+ * Why this side cannot accept writes, or null. A missing quorum follows from the side's size, so it is known before
+ * the sites detect the partition.
  */
 function whyNot(side: SideSaved, leaders: readonly SiteId[], sources: SideSources): string | null {
   const { sites, lastMs } = side;
@@ -276,8 +275,8 @@ function whyNot(side: SideSaved, leaders: readonly SiteId[], sources: SideSource
   if (cluster.mode === "quorum" && !sloppy && n >= members.length && present.length < w)
     return `${present.length} of the ${w} replicas needed`;
   if (leaders.length === 0) return `No ${cluster.mode === "consensus" ? "leader" : "primary"} is reachable`;
-  // Every write waits for its replicas for a moment, and the site then names them as a reason. Right after a saved
-  // write that is no refusal.
+  // Every write briefly waits for its replicas, which the site reports as a blocker. Ignore that just after a
+  // successful write.
   if (lastMs !== null && nowMs - lastMs < justNowMs + 2 * slowedMs) return null;
   const reasons = leaders.map((site) => refusals.get(site) ?? null);
   return reasons.includes(null) ? null : (reasons[0] ?? null);

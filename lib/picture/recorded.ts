@@ -13,18 +13,17 @@ import type { Status, View } from "../protocol/view";
 import type { City } from "../scenario/cities";
 import { pictureOf } from "./pod-picture";
 
-/** Follows a recorded pod and draws it at any moment: there is no engine to ask, only what was written down. */
+/** Reconstructs a pod's snapshots from its trace alone, without an engine. */
 export type Recorded = {
   readonly add: (event: TraceEvent) => void;
   readonly picture: (nowMs: number) => PodPicture;
   readonly watch: PodWatch;
 };
 
-/** A trace tells neither the lag of a site nor why it refused writes. */
+/** A trace records neither a site's lag nor why it rejected writes. */
 const silent: SeatReport = { links: [], lagOps: null, cannotWrite: null, diverged: false };
 const conflictsShown = 5;
 
-/** Starts before the first event. */
 export function createRecorded(id: PodId, cities: readonly City[], cluster: Cluster): Recorded {
   const sites = cities.map((city) => city.id);
   const watch = createPodWatch(cities);

@@ -13,11 +13,11 @@ const all: SideSources = {
   ...{ customers: new Map(), reached: null, slowedMs: 0, nowMs: 10_000 },
 };
 
-test("a city without a site reaches a leader across the cut, as long as one can save", () => {
+test("a client-only city can use a writable primary across the partition", () => {
   const able = (sources: SideSources) => sidePictures([alone, rest], sources).map((side) => side.canWrite);
   expect(able(all)).toEqual([true, false]);
   const reached = new Set([mumbai, london, lagos]);
-  // The people of London and Lagos have no way out but the links that are cut.
+  // Clients in London and Lagos depend on the cut links.
   expect(able({ ...all, reached })).toEqual([true, false]);
   const customers = new Map([
     ["pune", mumbai],
@@ -25,16 +25,16 @@ test("a city without a site reaches a leader across the cut, as long as one can 
   ] as [SiteId, SiteId][]);
   expect(able({ ...all, customers, reached })).toEqual([true, true]);
   expect(able({ ...all, customers, reached: new Set([mumbai]), roles: new Map() })).toEqual([false, false]);
-  // Cut off from its customers too, it says yes to nobody.
+  // The primary is cut off from the routed clients too.
   expect(able({ ...all, customers, reached: new Set([london, lagos]) })).toEqual([false, false]);
 });
 
-test("a part in which nobody is left is no side of a rift: the others are the whole room", () => {
+test("shows no partition if only one side has a running site", () => {
   const refusals = new Map([london, lagos].map((site) => [site, null]));
   expect(sidePictures([alone, rest], { ...all, refusals })).toEqual([]);
 });
 
-test("a leader that waits for disks which were slowed on purpose can still write", () => {
+test("a primary waiting for deliberately slowed disks counts as writable", () => {
   const refusals = new Map([...all.refusals, [mumbai, "Writes wait until readers at London see them."]]);
   const canWrite = (slowedMs: number, nowMs: number) =>
     sidePictures([alone, rest], { ...all, refusals, slowedMs, nowMs })[0]?.canWrite;
