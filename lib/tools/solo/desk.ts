@@ -6,45 +6,45 @@ import type { Verb } from "../../protocol/verb";
 import type { Script, TimedDeed } from "./scripts";
 import { createSoloRun, longestRunMs, type Mishap, pictureEveryMs, type SoloRun } from "./solo";
 
-/** What one person can ask of a run and of its time. */
+/** The commands that control a solo run and its playback. */
 export type SoloCommand =
-  /** Begins another run; what ran before is kept beside it. */
+  /** Starts another run and archives the current one. */
   | { readonly do: "open"; readonly scenario: Script; readonly atMs: number }
   | { readonly do: "play"; readonly speed: number }
   | { readonly do: "pause" }
-  /** Time stands still once it has come so far: somebody is to look, or to answer. */
+  /** Pauses on reaching `atMs`, so that the user can look or answer. */
   | { readonly do: "rest"; readonly atMs: number }
   | { readonly do: "step" }
-  /** Done in the past it makes a run of its own from there. */
+  /** Forks the run if the playhead is in the past. */
   | { readonly do: "perform"; readonly verbs: readonly Verb[] }
   | { readonly do: "undo" }
   | { readonly do: "go"; readonly atMs: number }
   | { readonly do: "return"; readonly run: number };
 
-/** What a class calls the system of a run; null where it has settings of its own. */
+/** The preset's display name, or null for custom settings. */
 type SystemName = string | null;
 
-/** A run that was left for another one, and what it had come to. */
+/** An earlier run and its result. */
 export type KeptRun = {
   readonly scenario: Script;
   readonly system: SystemName;
-  /** How far it had got. */
+  /** How far it was simulated. */
   readonly headMs: number;
   readonly result: SoloResult;
   readonly served: readonly number[];
 };
 export type SoloResult = Omit<ActResult, "truth">;
 
-/** Everything that a page draws. */
+/** Everything that the solo page renders. */
 export type SoloState = {
   readonly name: string;
   readonly system: SystemName;
-  /** The moment that is shown, and how far the run has got. */
+  /** The playhead. `headMs` is how far the run has been simulated. */
   readonly atMs: number;
   readonly headMs: number;
   readonly isPlaying: boolean;
   readonly speed: number;
-  /** The same object for as long as it shows the same moment. */
+  /** Referentially stable while the same moment is shown. */
   readonly picture: PodPicture;
   readonly isWhole: boolean;
   /** Write availability from the start to `headMs`. */
@@ -57,7 +57,7 @@ export type SoloState = {
 
 const runsKept = 5;
 
-/** A run with time in one's hand. It has no clock of its own: `tick` tells how much time has passed. */
+/** Playback control for a solo run: play, seek, undo and fork. It has no clock; `tick` supplies elapsed time. */
 export type SoloDesk = {
   readonly tick: (realMs: number) => void;
   readonly perform: (command: SoloCommand) => void;
@@ -80,8 +80,8 @@ export function createSoloDesk(scenario: Script, startMs = 0): SoloDesk {
   }
 
   /**
-   * The run rounds time to microseconds, so its own time is taken over: an action at the end of the run must not
-   * lie before that end.
+   * Adopts the run's own time, rounded to microseconds, so that an action at the head is not taken for one in the
+   * past.
    */
   function goTo(ms: number): void {
     atMs = ms;
@@ -97,7 +97,7 @@ export function createSoloDesk(scenario: Script, startMs = 0): SoloDesk {
     kept = [left, ...kept].slice(0, runsKept);
   }
 
-  /** An action in the past starts a new run from there; the run with the later events is kept beside it. */
+  /** An action in the past forks the run and archives the original. */
   function does(verbs: readonly Verb[]): void {
     const next = atMs < run.nowMs() ? pastOf(run, atMs) : run;
     for (const verb of verbs) next.perform(verb);
@@ -175,14 +175,14 @@ export function createSoloDesk(scenario: Script, startMs = 0): SoloDesk {
 const nameOf = (preset: string | null): SystemName => (preset === null ? null : presetWords(preset));
 const deedsOf = ({ timeline = [] }: Script): readonly TimedDeed[] => timeline;
 
-/** The run as it was at a moment, and nothing to come. */
+/** A copy of the run up to `atMs`, without later actions. */
 function pastOf(run: SoloRun, atMs: number): SoloRun {
   const whole = run.scenario();
   const timeline = deedsOf(whole).filter((deed) => deed.atMs <= atMs);
   return createSoloRun({ ...whole, timeline, durationMs: Math.max(1, atMs), expect: [] }, atMs);
 }
 
-/** When something was next noted down. */
+/** The time of the next trace event. */
 function nextAfter(run: SoloRun, atMs: number): number {
   return run.events().find((event) => event.atMs > atMs)?.atMs ?? run.nowMs();
 }

@@ -1,9 +1,9 @@
 import type { Script } from "./scripts";
 
-/** The first city leads, and the five lie so far apart that a map of them is read at a glance. */
+/** The first city is the primary. They are far apart to keep the map readable. */
 const cities = ["frankfurt", "montreal", "lagos", "mumbai", "tokyo"] as const;
 
-/** Five cities whose people vote on one thing, about twice a second each, through whoever serves them. */
+/** The default scenario: routed clients in five cities each increment one counter about twice a second. */
 export const firstRun: Script = {
   name: "My run",
   seed: 7,

@@ -2,15 +2,15 @@ import type { Plan } from "../../scenario/plan";
 import { type Machines, sound } from "../../sim/pod";
 
 /**
- * With more sites each write is larger. The state of all merge rules then fills a message with fewer writes than that
- * of one rule, and writes would arrive at other moments.
+ * Writes grow with the number of sites. Beyond this, fewer fit in a message with all rules than with one, which would
+ * change their arrival times.
  */
 const citiesMost = 5;
 
 /**
- * Machines for a run of which only figures are kept. Where many write, a site holds its data under every merge rule, for
- * people who compare them, and that is most of its work. Where people only count, the rule in force comes to the same
- * without the others; where they delete, it may not, since a deletion is remembered until no rule needs it.
+ * Faster engines for a run that only needs metrics. An active-active site spends most of its time maintaining every
+ * merge rule for comparison. Counter workloads give the same result with the active rule alone. Deletions may not,
+ * because a tombstone is retained until no rule needs it.
  */
 export function machinesFor(plan: Plan): Machines {
   const { mode, merge: only } = plan.cluster;

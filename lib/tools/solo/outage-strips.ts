@@ -3,7 +3,7 @@ import { outages } from "../../lesson/outages/all";
 import type { Script } from "./scripts";
 import { whatIf } from "./what-if";
 
-/** Plays every outage, and tells which share of its people was served while it went on. */
+/** Simulates each bundled outage and returns its write availability over time. */
 export function outageStrips(): Readonly<Record<string, readonly number[]>> {
   return Object.fromEntries(
     outages.map(({ id, incident }) => {

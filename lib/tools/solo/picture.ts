@@ -10,11 +10,11 @@ import type { World } from "../../sim/world";
 
 const pod = "pod-1" as PodId;
 
-/** Who uses a pod from outside, as whose customer, and whether they find their way there by themselves. */
+/** The pod's client-only cities and how they are routed. */
 type PodUse = Pick<PodNow, "customers" | "isRouted" | "isHandsOn">;
 const nobody: PodUse = { customers: new Map(), isRouted: false };
 
-/** A simulated pod as every screen draws one. */
+/** Builds the same snapshot for a simulated pod as for a live one. */
 export function pictureNow(
   world: World,
   cities: readonly City[],
@@ -38,7 +38,7 @@ export function pictureNow(
 
 const conflictsShown = 5;
 
-/** The pod as plain data: what its seats would say of themselves, they are asked. */
+/** Queries the simulated hosts for what live seats would report. */
 function podNow(world: World, cities: readonly City[], watch: PodWatch): Omit<PodNow, keyof PodUse> {
   const up = world.hosts.filter((host) => host.isUp());
   return {

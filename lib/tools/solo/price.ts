@@ -5,26 +5,26 @@ import { unfitFor } from "../../scenario/combinations";
 import { planOf } from "../../scenario/plan";
 import { runPlan } from "../../sim/run";
 
-/** What a configuration costs, measured by one run in which the first city is cut off and then dies. */
+/** A configuration's latency, downtime and data loss in a run where the first city is partitioned, then crashes. */
 export type Price = {
-  /** The median time that a vote takes while nothing is broken; null where most are refused. */
+  /** Median write latency before any fault. Null if most writes fail. */
   readonly voteMs: number | null;
-  /** The longest time in which nobody had a vote saved; null where it had not ended after `watchedMs`. */
+  /** The longest write outage. Null if it outlasted `watchedMs`. */
   readonly downMs: number | null;
-  /** How long after the crash repairs were kept away. */
+  /** The time from the crash to the repair. */
   readonly watchedMs: number;
-  /** Votes that were saved and are gone. */
+  /** Lost acknowledged writes. */
   readonly lost: number;
 };
 
-/** Cities of a run: more of them cost seconds and say the same. */
+/** More cities take seconds longer and give the same result. */
 const citiesUsually = 5;
 const cutAtMs = 2_000;
 const crashAtMs = 4_000;
 
 /**
- * Runs a cluster among the first of these cities, at their real distances. People in every city vote
- * until the cut; customers, each on a count of their own, go on through it. Null where it cannot be run.
+ * Simulates a cluster on the first few cities, with geographic delays. Local clients write until the partition;
+ * routed clients, each with its own counter, continue through it. Null if the configuration cannot run.
  */
 export function priceOf(cluster: Cluster, cities: readonly City[]): Price | null {
   const few = cities.slice(0, citiesUsually);
@@ -36,7 +36,7 @@ export function priceOf(cluster: Cluster, cities: readonly City[]): Price | null
   const sites = fits(few) ? few : cities;
   const [first] = sites;
   if (first === undefined) return null;
-  // Time for the slowest to notice, agree and go on.
+  // Long enough for the slowest detection, election and recovery.
   const watchedMs = 2 * cluster.detector.timeoutMs + 4_000;
   const backAtMs = crashAtMs + watchedMs;
   const plan = planOf({
@@ -59,7 +59,7 @@ export function priceOf(cluster: Cluster, cities: readonly City[]): Price | null
   if (!plan.ok) return null;
   const { ops, metrics } = runPlan(plan.value, { checks: [] }).report;
   const saved = ops.filter(({ status }) => status === "ok");
-  // Where replicas do not forward writes, people use the cluster's route, as the drivers of such a system do.
+  // If replicas do not forward writes, measure the routed clients, as such a system's drivers route too.
   const asked = cluster.writeAt === "forward" ? "person" : "customer";
   const votesMs = ops
     .filter(({ session, callMs }) => session.startsWith(asked) && callMs < cutAtMs - 500)

@@ -18,7 +18,7 @@ import type { Mishap } from "./solo";
 import { servedSteps, stripMs } from "./time";
 import type { WhatIfRow } from "./what-if";
 
-/** A recorded pod, drawn at equal steps from its start to its end. */
+/** Snapshots of a recorded pod at regular intervals. */
 export type Replay = {
   readonly name: string;
   readonly endMs: number;
@@ -26,28 +26,27 @@ export type Replay = {
   readonly pictures: readonly PodPicture[];
   readonly deeds: readonly TimedDeed[];
   readonly mishaps: readonly Mishap[];
-  /** What it came to, measured. */
   readonly result: Omit<WhatIfRow, "preset">;
 };
 
-/** What the promises of a run are told with. */
+/** The data needed to present a run's consistency checks. */
 export type CheckedRun = Pick<Report, "checks" | "config" | "ops">;
 
-/** A recorded pod that answers what a run under way would; nothing is computed before somebody asks for it. */
+/** A recording with the same queries as a solo run, computed lazily. */
 export type RecordedRun = {
   readonly recording: RecordedPod;
   readonly replay: Replay;
   readonly stops: () => Stops;
   readonly spaceTime: () => SpaceTime;
   readonly checked: () => CheckedRun;
-  /** What was done, for other systems to go through. */
+  /** The recorded operations and faults as a scenario, to run under other presets. */
   readonly again: () => Script;
 };
 
-/** However long a class was, a page keeps so many pictures of it. */
+/** Bounds memory regardless of the recording's length. */
 const picturesMost = 1200;
 
-/** Plays a recording through and keeps what was to be seen. */
+/** Plays a recording once and stores its snapshots. */
 export function createRecordedRun(recording: RecordedPod): RecordedRun {
   const { header } = recording;
   const events = withAbsencesResolved(untilTheyLeft(inCausalOrder(recording.events)));
@@ -108,7 +107,7 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
   };
 }
 
-/** Tabs that close this shortly before the end, in ms, are a class that goes on to its next act, and no crashes. */
+/** Disconnects this close to the end are the class moving to the next act, not crashes. */
 const leavingMs = 1500;
 
 function untilTheyLeft(events: readonly TraceEvent[]): readonly TraceEvent[] {
@@ -124,10 +123,10 @@ function lastMsOf(events: readonly TraceEvent[]): number {
   return events.reduce((last, { atMs }) => Math.max(last, atMs), 0);
 }
 
-/** What the sites held in the end, a trace does not say. */
+/** Excludes the checks that need the sites' final state, which a trace lacks. */
 const told = checkNames.filter((name) => name !== "convergence" && name !== "lost-update");
 
-/** A site that no list knows is put on the equator, beside the others of its kind. */
+/** Unknown sites are spread along the equator. */
 function cityNamed(id: string, i: number): City {
   return cities.find((city) => city.id === id) ?? { id: id as SiteId, city: id, lat: 0, lon: 24 * i - 120 };
 }
@@ -140,14 +139,14 @@ function once<Value>(make: () => Value): () => Value {
   };
 }
 
-/** More than this takes longer to simulate than anybody waits; the last ones are those that were broken. */
+/** Bounds simulation time. The last operations are retained, since they cover the faults. */
 const operationsMost = 4000;
-/** What passes before the first operation. */
+/** Idle time before the first operation. */
 const beforeMs = 1000;
-/** Messages in one room take about so long. */
+/** Typical message delay within a classroom. */
 const roomMs = 5;
 
-/** What people and accidents did to a recorded pod; what the system did by itself is not among it. */
+/** The injected and accidental faults of a recording, excluding the system's own reactions. */
 function deedsOf(events: readonly TraceEvent[]): readonly TimedDeed[] {
   return events.flatMap((event): readonly TimedDeed[] => {
     if (event.kind !== "fault" || event.cause === "reaction") return [];
@@ -157,18 +156,18 @@ function deedsOf(events: readonly TraceEvent[]): readonly TimedDeed[] {
   });
 }
 
-/** The same operations, faults and accidents at their times, as a scenario that any system can go through. */
+/** Converts the recorded operations and faults into a scenario that any preset can run. */
 function againOf(header: RecordedPod["header"], events: readonly TraceEvent[]): Script {
   const asked = new Set<string>();
   const operations = events.flatMap((event): readonly TimedDeed[] => {
     if (event.kind !== "invoke" || asked.has(event.id)) return [];
-    // Traced where it was asked and again where it was served: the first is the client's.
+    // Both the client and the serving site trace the invocation. The first is the client's.
     asked.add(event.id);
     const op = recordedOperation(event);
     if (op === null) return [];
     const at = { atMs: event.atMs, do: "op", session: event.session as SessionId, op } as const;
     if (event.site !== "edge") return [{ ...at, site: event.site as SiteId }];
-    // Classes recorded before customers had homes are played as they were.
+    // Older recordings have no `home`.
     return [{ ...at, site: "route", ...(event.home !== undefined && { home: event.home }) }];
   });
   const played = operations.slice(-operationsMost);

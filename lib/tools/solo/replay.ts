@@ -8,26 +8,26 @@ import { createRecordedRun, type RecordedRun } from "./recorded-run";
 import { readScript, type Script } from "./scripts";
 import { soloReport } from "./solo";
 
-/** What a file turned out to be. */
+/** The parsed contents of a file, by detected type. */
 export type Opened =
   | { readonly is: "recording"; readonly run: RecordedRun; readonly cutLine: CutLine }
   | { readonly is: "scenario"; readonly scenario: Script }
-  /** A history without cities: what can be said of it is whether it kept its promises. */
+  /** A client history without sites, which supports only consistency checks. */
   | { readonly is: "history"; readonly lines: readonly Judged[]; readonly cutLine: CutLine };
-/** The number of a last line that was cut off, and is left out. */
+/** The number of a truncated last line that was ignored. */
 type CutLine = number | null;
-/** A verdict, and what shows it where something is broken. */
+/** A verdict, with a counterexample if it is a violation. */
 export type Judged = Line & {
   readonly history: string | null;
   readonly proof: Proof | null;
-  /** Operations that had to come before each other in a circle, and why. */
+  /** The dependency cycle, with the reason for each edge. */
   readonly circle: readonly { readonly words: string; readonly why: string }[];
 };
 
 const historiesMost = 50;
 const runNamedSchema = z.object({ scenario: z.string(), seed: z.int(), digest: z.string() });
 
-/** Reads a trace, a scenario, a report or a Jepsen history; an error is a sentence. */
+/** Parses a trace, scenario, report or Jepsen history. Errors are user-facing messages. */
 export function openFile(text: string): Result<Opened, string> {
   const document = readDocument(text);
   if (!document.ok) return err(`This file cannot be read: ${document.error.slice(0, 300)}.`);
@@ -59,7 +59,7 @@ export function openFile(text: string): Result<Opened, string> {
   return ok({ is: "history", lines, cutLine });
 }
 
-/** The run that a report is about, where it is one that ships with the lab and comes to the same today. */
+/** The bundled scenario behind a report, if rerunning it gives the same digest. */
 function runOf(report: unknown): Script | null {
   const named = runNamedSchema.safeParse(report);
   if (!named.success) return null;

@@ -8,9 +8,9 @@ import { presets } from "../../scenario/presets/all";
 import type { Problem } from "../../scenario/problem";
 import type { ScenarioFile, ScenarioInput } from "../../scenario/schema";
 
-/** Something done at a time. */
+/** One entry of a scenario's timeline. */
 export type TimedDeed = ScenarioFile["timeline"][number];
-/** A scenario as a run by hand writes it. */
+/** A scenario in the form that an interactive run edits. */
 export type Script = Omit<ScenarioInput, "timeline"> & { readonly timeline?: readonly TimedDeed[] };
 
 const endingSchema = z.looseObject({
@@ -19,19 +19,19 @@ const endingSchema = z.looseObject({
 });
 
 /**
- * Reads a scenario that is to be played by hand. What comes after its end is still to come: the first version
- * shared a story so whose last action had not happened yet.
+ * Validates a scenario for interactive use. Extends its duration to the last action, because older shared runs may
+ * have actions beyond their end.
  */
 export function readScript(value: unknown): Result<Script, Problem> {
   const ending = endingSchema.safeParse(value).data;
   const lastMs = ending?.timeline.reduce((latest, { atMs }) => Math.max(latest, atMs), ending.durationMs);
   const whole = ending === undefined ? value : { ...ending, durationMs: lastMs };
   const plan = planOf(whole);
-  // A plan was made of it, so it has the shape of a scenario.
+  // `planOf` has validated its shape.
   return plan.ok ? ok(whole as Script) : plan;
 }
 
-/** The same sites, clients and faults with another system; one that is made for more sites gets them. */
+/** The same scenario under another preset, adding sites if the preset needs more. */
 export function underPreset(scenario: Script, preset: string): Script {
   const named = scenario.sites.map((site) => (typeof site === "string" ? site : site.id));
   const wanted = presets.find(({ name }) => name === preset)?.sites ?? named.length;
@@ -63,10 +63,9 @@ function ledFrom<Client extends { readonly site: string }>(client: Client): Clie
   return client.site === "route" ? client : { ...client, site: "route", home: client.site };
 }
 
-/** By how much operations are shifted at most, in ms. */
 const luckMs = 100;
 
-/** The same things done to the same sites, with other luck: clients and messages at slightly other moments. */
+/** The same scenario with another seed and slightly shifted client and message timing. */
 export function anotherTime(scenario: Script, luck: number): Script {
   const { network, traffic = [], timeline = [] } = scenario;
   const random = randomStream(luck, "another time");

@@ -16,56 +16,54 @@ import { pictureNow } from "./picture";
 import type { Script, TimedDeed } from "./scripts";
 import { servedSteps } from "./time";
 
-/** How far apart two pictures of a run lie; between them nothing can be looked up. */
+/** The snapshot interval, and so the resolution of seeking. */
 export const pictureEveryMs = 250;
-/** The longest run that one page keeps. */
+/** The maximum length of a solo run. */
 export const longestRunMs = 600_000;
 
-/** A moment of a run as it was seen. */
 type Moment = {
   readonly atMs: number;
   readonly picture: PodPicture;
-  /** Every link is as the scenario has it. */
+  /** No network fault is in force. */
   readonly isWhole: boolean;
 };
 
-/** What went wrong, and when it was first seen. */
+/** A number of lost writes, and when the loss was first detected. */
 export type Mishap = { readonly atMs: number; readonly lost: number };
 
-/** A run under the hands of one person: a scenario that is still being written. */
+/** An interactive simulation that records the user's actions as a scenario. */
 export type SoloRun = {
   readonly nowMs: () => number;
-  /** Lets time go on, at most to the end of the longest run. */
+  /** Advances virtual time, up to `longestRunMs`. */
   readonly advance: (toMs: number) => void;
-  /** Goes to the next thing that any machine notes down, at most a second away. */
+  /** Advances to the next trace event, by at most one second. */
   readonly step: () => void;
-  /** Does it now, and writes it into the scenario; throws in words where no scenario could say it. */
+  /** Performs a verb and appends it to the scenario. Throws a user-facing error if it is invalid there. */
   readonly perform: (verb: Verb) => void;
   readonly moments: () => readonly Moment[];
   /** Write availability from the start until now. */
   readonly served: () => readonly number[];
   readonly mishaps: () => readonly Mishap[];
   readonly events: () => readonly TraceEvent[];
-  /** The run so far as lines of time with messages between them. */
+  /** The space-time diagram of the run so far. */
   readonly spaceTime: () => SpaceTime;
   readonly stops: () => Stops;
   readonly recording: () => Recording;
   readonly site: (id: string) => ReturnType<World["hosts"][number]["snapshot"]> | null;
-  /** What the run has come to so far. */
   readonly result: () => Omit<ActResult, "truth">;
-  /** The run as a file, with what is still to come: `npm run sim` makes the same of it, event by event. */
+  /** The run as a scenario, including future actions. `npm run sim` reproduces it event for event. */
   readonly scenario: () => Script;
-  /** The whole report of the run so far, as `npm run sim` prints it: everything is healed in the end. */
+  /** The report that `npm run sim` would print for the run so far, after healing all faults. */
   readonly report: () => Report;
 };
 
-/** Fractions of a millisecond, in microseconds, far from each other. */
+/** The offsets 1 to 999 µs, ordered so that neighbours are far apart. */
 const asides = Array.from({ length: 999 }, (_, i) => ((i + 1) * 137) % 1000);
 
 /**
- * The next moment at which nothing else happens in the run. A replay from a file performs an action before the other
- * events of the same microsecond, a person after them: so the two must not coincide. Effects, such as a commit to a
- * disk, often follow an action by whole milliseconds, so each action has a fraction of a millisecond of its own.
+ * The next instant with no other event. A replay performs an action before other events of the same microsecond and
+ * an interactive run after them, so ties must be avoided. Effects such as disk commits often follow by whole
+ * milliseconds, so each action gets a unique sub-millisecond offset.
  */
 function nextAside(nowMs: number, timeline: readonly TimedDeed[]): number {
   const taken = new Set(timeline.map(({ atMs }) => Math.round(atMs * 1000) % 1000));
@@ -73,14 +71,14 @@ function nextAside(nowMs: number, timeline: readonly TimedDeed[]): number {
   return (Math.floor(nowMs + 1) * 1000 + aside) / 1000;
 }
 
-/** The scenario of a run while it is written: what was done, and what is still to come. */
+/** Maintains a run's scenario, both past and future, as actions are added. */
 function createScore(scenario: Script) {
   const endless = { ...scenario, durationMs: Math.max(longestRunMs, scenario.durationMs), expect: [] };
   let timeline = scenario.timeline ?? [];
   let isAsWritten = true;
   return {
     plan: planFor(endless),
-    /** Writes a deed down, and gives it as it will be read: so whatever was done can be read from a file. */
+    /** Appends an action and returns it as parsed, so that the run matches a replay from file. */
     write(verb: Verb, nowMs: number): TimedDeed {
       const atMs = nextAside(nowMs, timeline);
       if (atMs > longestRunMs)
@@ -106,7 +104,7 @@ function createScore(scenario: Script) {
   };
 }
 
-/** Starts a run of a scenario and takes it to `atMs`; what its timeline has later than that is not yet known. */
+/** Starts a scenario and simulates it up to `atMs`. */
 export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
   const score = createScore(scenario);
   const { plan } = score;
@@ -136,7 +134,7 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
   }
 
   function advance(toMs: number): void {
-    // Rounded as the schedule rounds it, so that a picture that is due at exactly this time is drawn.
+    // Round as the scheduler does, so that a snapshot due at exactly this time is taken.
     const untilMs = Math.min(Math.round(toMs * 1000) / 1000, longestRunMs);
     for (let nextMs = moments.length * pictureEveryMs; nextMs <= untilMs; nextMs += pictureEveryMs) {
       world.schedule.runUntil(Math.max(nextMs, world.schedule.nowMs()));
@@ -145,7 +143,7 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
     world.schedule.runUntil(Math.max(untilMs, world.schedule.nowMs()));
   }
 
-  /** Built only when it is asked for. */
+  /** Built lazily. */
   function spaceTime(): SpaceTime {
     const events = world.trace.events();
     for (; drawn < events.length; drawn += 1) lines.add(must(events[drawn], "an event of the trace"));
@@ -190,7 +188,7 @@ function momentOf(plan: Plan, world: World, watch: PodWatch): Moment {
   return { atMs: world.schedule.nowMs(), picture, isWhole: world.isNetworkWhole() };
 }
 
-/** What `npm run sim` prints of a scenario. */
+/** The report that `npm run sim` prints for a scenario. */
 export function soloReport(scenario: Script): Report {
   return runPlan(planFor(scenario)).report;
 }

@@ -10,13 +10,13 @@ import { machinesFor } from "./one-rule";
 import type { Script } from "./scripts";
 import { servedSteps } from "./time";
 
-/** What the same schedule comes to under another system. */
+/** The results of the same scenario under another configuration. */
 export type WhatIfRow = {
-  /** The system, or the one thing about it that is different. */
+  /** The preset, or a label for the one setting that differs. */
   readonly preset: string;
-  /** The longest time in which no write was saved although somebody waited for one. */
+  /** The longest cluster-wide write outage. */
   readonly downMs: number;
-  /** The longest time in which the people of one city had none saved, and which city that was. */
+  /** The longest write outage for a single city, `worstCity`. */
   readonly worstMs: number;
   readonly worstCity: SiteId | null;
   readonly lostWrites: number;
@@ -24,7 +24,7 @@ export type WhatIfRow = {
   readonly conflicts: number;
   readonly unknownOps: number;
   readonly writeP50Ms: number | null;
-  /** The share of people who were served, at equal steps from the start to the end. */
+  /** Write availability at equal intervals across the run. */
   readonly served: readonly number[];
   readonly sites: number;
 };
@@ -39,7 +39,7 @@ export function whatIf(scenario: Script, preset: string): Result<WhatIfRow, stri
   return ok(rowOf(read.value, preset, machinesFor(read.value)));
 }
 
-/** What a plan comes to; other `machines` than the product's own must not change it. */
+/** Runs a plan and measures it. Optimised `machines` must give the same result as the default ones. */
 export function rowOf(plan: Plan, preset: string, machines: Machines): WhatIfRow {
   const world = createWorld(plan, { detail: "outline", machines });
   startTimeline(plan, world);
