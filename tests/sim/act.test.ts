@@ -10,7 +10,7 @@ const north = ["london", "helsinki", "montreal", "beijing"];
 const south = ["lima", "lagos", "nairobi"];
 const sites = [...north, ...south];
 
-/** A class that votes until second 16, each student at an own rhythm, and what its act came to. */
+/** Simulates a class voting at staggered intervals for 16 s and returns the act's results. */
 function play(
   cluster: object,
   timeline: readonly object[],
@@ -44,7 +44,7 @@ function play(
 const sum = (counts: readonly { readonly count: number }[]) =>
   counts.reduce((all, { count }) => all + count, 0);
 
-test("a leader that dies cut off from its copies: whose votes are gone, why, and where the time went", () => {
+test("reports losses, cause and failover phases when a partitioned primary crashes", () => {
   const { result, measures, report } = play(
     { preset: "postgres-async" },
     [
@@ -73,7 +73,7 @@ const split = [
   { atMs: 17_000, do: "heal" },
 ];
 
-test("the same votes under three rules: last write wins keeps those of the side that voted last", () => {
+test("compares three merge rules: last-write-wins keeps the side that voted last", () => {
   const { result, measures, report } = play({ mode: "active-active", merge: "lww" }, split, "site");
   const { merges } = result;
   expect(result.lostWrites).toBe(report.metrics.lostWrites);
@@ -86,14 +86,14 @@ test("the same votes under three rules: last write wins keeps those of the side 
   expect(measures).toMatchObject({ lostBySide: 2, sidesThatSaved: 2, refusedShare: 0 });
 });
 
-test("what a CRDT's votes would have come to under last write wins is what they come to there", () => {
+test("replaying a CRDT run under last-write-wins matches a real last-write-wins run", () => {
   const counted = play({ mode: "active-active", merge: "crdt" }, split, "site").result;
   const overwritten = play({ mode: "active-active", merge: "lww" }, split, "site").result;
   expect(counted).toMatchObject({ lostWrites: 0, cause: null });
   expect(counted.merges).toEqual(overwritten.merges);
 });
 
-test("with a majority one side goes on, and the other is told so by numbers", () => {
+test("under consensus only the majority side accepts writes", () => {
   const { measures, result } = play({ preset: "etcd-raft" }, split, "site");
   expect(result).toMatchObject({ lostWrites: 0, merges: null, gone: [] });
   expect(result.sides).toMatchObject([
@@ -104,7 +104,7 @@ test("with a majority one side goes on, and the other is told so by numbers", ()
   expect(measures.refusedShare).toBeGreaterThan(0.1);
 });
 
-test("who was crashed or frozen is remembered when everybody is back", () => {
+test("lists crashed and paused sites after they recover", () => {
   const { result } = play(
     { preset: "etcd-raft" },
     [
@@ -117,7 +117,7 @@ test("who was crashed or frozen is remembered when everybody is back", () => {
   expect(result).toMatchObject({ gone: ["lima", "lagos"], sides: [] });
 });
 
-test("of a fast clock one vote is kept that it beat: one that was cast after its own", () => {
+test("reports a newer vote that lost to a fast clock", () => {
   const { result } = play(
     { mode: "active-active", merge: "lww" },
     [{ atMs: 5000, do: "clock", site: "lima", skewMs: 3000 }],
@@ -131,14 +131,14 @@ test("of a fast clock one vote is kept that it beat: one that was cast after its
   expect(laterMs).toBeLessThan(3100);
 });
 
-test("where a clock went back it is the reason, and not that cities wrote at once", () => {
+test("attributes losses to a clock that jumped back rather than to concurrency", () => {
   const lww = { mode: "active-active", merge: "lww" };
   const { result } = play(lww, [{ atMs: 5000, do: "clock", site: "lima", jumpMs: -5000 }], "site");
   expect(result.lostBy[0]?.site).toBe("lima");
   expect(result.cause).toBe("Lima had a slow clock, so last-write-wins kept older writes over newer ones");
 });
 
-test("where more writes meet by chance than a slow clock loses, both are told, and what the clock cost", () => {
+test("reports both causes when concurrency loses more writes than a slow clock", () => {
   const back = [{ atMs: 5000, do: "clock", site: "lima", jumpMs: -5000 }];
   const { result } = play({ mode: "active-active", merge: "lww" }, back, "site", { delayMs: 200 });
   const [, cost] =
@@ -147,7 +147,7 @@ test("where more writes meet by chance than a slow clock loses, both are told, a
   expect(Number(cost)).toBeLessThanOrEqual(result.lostBy.find(({ site }) => site === "lima")?.count ?? 0);
 });
 
-test("of a clock that learns a write is kept that goes on from a time still to come", () => {
+test("reports a write whose hybrid logical clock advanced past its wall clock", () => {
   const { result } = play(
     { mode: "active-active", merge: "lww-hlc" },
     [{ atMs: 5000, do: "clock", site: "lima", skewMs: 3000 }],
@@ -161,7 +161,7 @@ test("of a clock that learns a write is kept that goes on from a time still to c
   expect(toComeMs).toBeLessThan(3100);
 });
 
-test("over real distances last write wins loses votes with nothing broken, and that is what is said of it", () => {
+test("attributes fault-free last-write-wins losses over geographic delays to concurrency", () => {
   const lww = { mode: "active-active", merge: "lww" };
   const { result, report } = play(lww, [], "site", { delayMs: "geographic" });
   expect(result.lostWrites).toBeGreaterThan(5);
@@ -169,7 +169,7 @@ test("over real distances last write wins loses votes with nothing broken, and t
   expect(result.cause).toBe("Cities wrote concurrently, and last-write-wins kept only one write each time");
 });
 
-test("in a cut of two seconds the leader's small side has saved nothing, though its trace comes late", () => {
+test("a minority leader acknowledges nothing in a 2 s partition, even with a late trace", () => {
   const timeline = [
     { atMs: 6000, do: "partition", groups: [["london", "lima"]] },
     { atMs: 8000, do: "heal" },

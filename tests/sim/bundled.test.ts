@@ -17,27 +17,27 @@ function bundledPlan(id: string): Plan {
 describe.each(bundledScenarios.map(({ id }) => id))("scenario %s", (id) => {
   const { report, events } = runPlan(bundledPlan(id));
 
-  test("does what it promises", () => {
+  test("meets its expectations", () => {
     expect(report.expect.filter((each) => !each.ok)).toEqual([]);
     expect(report.expect.length).toBeGreaterThan(0);
   });
 
-  test("runs twice with one digest", () => {
+  test("is deterministic for a given seed", () => {
     expect(runPlan(bundledPlan(id)).report.digest).toBe(report.digest);
     const otherSeed = runPlan({ ...bundledPlan(id), seed: report.seed + 1 }).report.digest;
     expect(otherSeed).not.toBe(report.digest);
   });
 
-  test("comes to rest, with every acknowledged write accounted for", () => {
+  test("settles with every acknowledged write accounted for", () => {
     const { ackedWrites, ...parts } = report.ledger;
     expect(Object.values(parts).reduce((sum, part) => sum + part)).toBe(ackedWrites);
     expect(parts.unaccounted).toBe(0);
-    // A site that may only follow stays out for ever once its log has left the others'.
+    // With `rejoin: follow`, a site whose log has diverged never rejoins.
     if (report.config.rejoin === "follow") return;
     expect(report.virtualMs).toBeLessThan(bundledPlan(id).durationMs + bundledPlan(id).settleMs);
   });
 
-  test("has a report and a trace of the published shape, numbered without gaps", () => {
+  test("produces a schema-valid report and a trace without gaps", () => {
     const whole = { ...report, ...replayOf(events, report.config) };
     expect(() => reportSchema.parse(JSON.parse(JSON.stringify(whole)))).not.toThrow();
     const counts = new Map<string, number>();
@@ -52,12 +52,12 @@ describe.each(bundledScenarios.map(({ id }) => id))("scenario %s", (id) => {
     }
   });
 
-  test("is counted live as it is in the report", () => {
+  test("has the same metrics live and in the report", () => {
     expect(countedLive(bundledPlan(id).sites, events)).toEqual(countedInReport(report));
   });
 });
 
-test("the write that vanished is named by its incident, and its site is told", () => {
+test("a lost write appears in its incident and is discarded by its site", () => {
   const { report, events } = runPlan(bundledPlan("write-that-vanished"));
   const [incident] = report.incidents;
   expect(incident).toMatchObject({
@@ -71,7 +71,7 @@ test("the write that vanished is named by its incident, and its site is told", (
   expect(discards.map((event) => [event.site, event.op])).toEqual([["mumbai", "alice:1"]]);
 });
 
-test("an outage is timed from the fault to the first write of the new reign, phase by phase", () => {
+test("times each phase from the fault to the new epoch's first write", () => {
   const [incident] = runPlan(bundledPlan("write-that-stayed")).report.incidents;
   const { atMs, detectedMs, decidedMs, promotedMs, routedMs, firstSuccessMs, rtoMs } = must(
     incident,

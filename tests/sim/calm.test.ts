@@ -5,7 +5,7 @@ import { planOf } from "../../lib/scenario/plan";
 import { presets } from "../../lib/scenario/presets/all";
 import { runPlan } from "../../lib/sim/run";
 
-/** More cities than any system keeps copies in. */
+/** More cities than any preset's replication factor. */
 const room = cities.slice(0, 6);
 const sites = room.map(({ id }) => id);
 const turnMs = 600;
@@ -42,20 +42,20 @@ function expectNothingLost(cluster: object, mix: object, seed: number): void {
 
 const systems = presets.map(({ name }) => name);
 
-test.each(systems)("where nothing breaks and cities take turns, %s loses nothing", (preset) => {
+test.each(systems)("%s loses nothing without faults or concurrency", (preset) => {
   for (const mix of mixes) expectNothingLost({ preset }, mix, 1);
 });
 
-test("a field that a blind deletion took away with a later one is not lost (seed 6)", () => {
+test("a field removed by a blind delete of a later version is not counted as lost (seed 6)", () => {
   expectNothingLost({ preset: "cassandra-one" }, { patch: 3, delete: 1 }, 6);
 });
 
-test("a deletion that a quorum read as nothing is not lost to the next field (seed 35)", () => {
+test("a delete seen as an empty quorum read is not lost to the next patch (seed 35)", () => {
   const cluster = { mode: "quorum", merge: "lww", lww: { unit: "field" }, quorum: { n: 3, r: 1, w: 1 } };
   expectNothingLost(cluster, { patch: 3, delete: 1, get: 1 }, 35);
 });
 
-test("quorums that meet read nothing stale, though a deletion stands among siblings", () => {
+test("overlapping quorums have no stale reads, even with a tombstone among siblings", () => {
   const cluster = { mode: "quorum", merge: "siblings", quorum: { n: 3, r: 2, w: 2 } };
   for (const seed of [1, 2, 3, 4]) {
     const { report, watch } = takeTurns(cluster, { put: 2, delete: 1, get: 2 }, seed);
@@ -65,7 +65,7 @@ test("quorums that meet read nothing stale, though a deletion stands among sibli
   }
 });
 
-test("a single server has nobody to converge with", () => {
+test("convergence has no evidence on a single server", () => {
   const { report } = takeTurns({ mode: "single" }, { put: 1 }, 1);
   expect(report.checks.find(({ check }) => check === "convergence")?.verdict).toBe("no-evidence");
 });

@@ -53,12 +53,12 @@ const mutex = (second: string) => {
   });
 };
 
-/** One client's operations, one after the other. */
+/** A Jepsen history of sequential operations by one client. */
 const serial = (...ops: readonly string[]) =>
   ops.flatMap((op) => ["invoke", "ok"].map((type) => `{:process 0 :type :${type} :f ${op}}`)).join("\n");
 
-describe("recorded histories on the command line", () => {
-  test("a trace and its report tell the same stale read, one verdict a line, and the status says so", async () => {
+describe("the history checker CLI", () => {
+  test("finds the same stale read in a trace and its report, prints one verdict per line and exits with 1", async () => {
     if (!staleReplica.ok) throw new Error("the scenario is well formed");
     const { header, events, report } = runPlan(staleReplica.value);
     const trace = file("t.jsonl", [header, ...events].map((line) => JSON.stringify(line)).join("\n"));
@@ -80,7 +80,7 @@ describe("recorded histories on the command line", () => {
     expect(lines.every((line) => line.steps >= 0 && line.ms >= 0)).toBe(true);
   });
 
-  test("Jepsen EDN: the nemesis is no client, and what was acknowledged must be read", async () => {
+  test("Jepsen EDN: ignores the nemesis and requires acknowledged writes to be read", async () => {
     const good = await check(file("good.edn", edn(1)));
     expect(good).toMatchObject({ status: 0, lines: [{ model: "cas-register", verdict: "holds" }] });
     const bad = await check(file("bad.edn", edn(0)));
@@ -88,13 +88,13 @@ describe("recorded histories on the command line", () => {
     expect(bad.lines[0]?.witness?.ops).not.toEqual([]);
   });
 
-  test("an object of its own: a lock is held by one at a time", async () => {
+  test("the mutex model allows one holder at a time", async () => {
     const good = await check(file("lock.json", mutex("release")));
     expect(good).toMatchObject({ status: 0, lines: [{ model: "mutex", verdict: "holds" }] });
     expect(await check(file("locks.json", mutex("acquire")))).toMatchObject({ status: 1 });
   });
 
-  test("small histories carry their number, and every line the questions that apply", async () => {
+  test("checks each numbered history of a JSONL file with every applicable check", async () => {
     const lines = [
       {
         n: 7,
@@ -135,17 +135,14 @@ describe("recorded histories on the command line", () => {
       "u.edn: no known workload has :frobnicate (line 1): the supported workloads are registers",
     ],
     ["EDN that never ends", "e.edn", "[{:process 0", "e.edn: expected complete EDN"],
-  ])(
-    "%s is refused in one line, and the good file beside it is not judged",
-    async (_, name, text, complaint) => {
-      const { status, stderr, lines } = await check(file("fine.edn", edn(1)), file(name, text));
-      expect({ status, lines }).toEqual({ status: 2, lines: [] });
-      expect(stderr.startsWith(complaint)).toBe(true);
-      expect(stderr.trimEnd()).not.toContain("\n");
-    },
-  );
+  ])("rejects %s with a one-line error and checks no other file", async (_, name, text, complaint) => {
+    const { status, stderr, lines } = await check(file("fine.edn", edn(1)), file(name, text));
+    expect({ status, lines }).toEqual({ status: 2, lines: [] });
+    expect(stderr.startsWith(complaint)).toBe(true);
+    expect(stderr.trimEnd()).not.toContain("\n");
+  });
 
-  test("a search that ended without an answer has a status of its own, and a violation beside it comes first", async () => {
+  test("exits with 3 for an undecided search, unless there is also a violation", async () => {
     const calls = (type: string) =>
       Array.from(
         { length: 26 },
@@ -159,11 +156,11 @@ describe("recorded histories on the command line", () => {
     expect(await check(hard, file("bad.edn", edn(0)))).toMatchObject({ status: 1 });
   });
 
-  test("a file that was cut off is judged as far as it came, and the note stands apart from the verdicts", async () => {
+  test("checks a truncated file up to its last complete line and warns on stderr", async () => {
     const { status, stderr, lines } = await check(file("cut.edn", `${edn(1)}${edn(0)}`.slice(0, -9)));
     expect({ status, lines }).toMatchObject({ status: 0, lines: [{ verdict: "holds" }] });
     expect(stderr).toContain("line 10 is truncated");
-    // Without its only read it shows nothing, which is not "all well".
+    // Without its only read the history has no evidence, which is not a pass.
     expect(await check(file("cut.edn", edn(0).slice(0, -9)))).toMatchObject({
       status: 3,
       lines: [{ verdict: "no-evidence" }],
@@ -192,7 +189,7 @@ describe("recorded histories on the command line", () => {
     expect(lines[0]?.text).toMatch(/^read "5" .* write 5 .* different type/);
   });
 
-  test("a file that is not there is bad input", async () => {
+  test("exits with 2 for a missing file", async () => {
     expect(await check("nowhere.json")).toMatchObject({ status: 2, lines: [] });
   });
 });

@@ -4,7 +4,7 @@ import { planOf } from "../../lib/scenario/plan";
 import type { ScenarioInput } from "../../lib/scenario/schema";
 import { runPlan } from "../../lib/sim/run";
 
-/** What the lab says of a system in a sentence, done to the preset of that name. */
+/** Runs a scenario under a preset, to verify a claim that the lab makes about it. */
 function done(preset: string, scenario: Omit<ScenarioInput, "name" | "cluster">): Report {
   const plan = planOf({ name: preset, cluster: { preset }, ...scenario });
   if (!plan.ok) throw new Error(`${plan.error.path}: ${plan.error.expected}`);
@@ -14,7 +14,7 @@ function done(preset: string, scenario: Omit<ScenarioInput, "name" | "cluster">)
 const sites = ["mumbai", "frankfurt", "virginia"];
 const at = (atMs: number, site: string, op: object) => ({ atMs, do: "op", session: site, site, op }) as never;
 
-test("galera: whoever reads, reckons and writes undoes what came between", () => {
+test("galera: a read-modify-write across transactions overwrites an intervening write", () => {
   const { ledger, final } = done("galera", {
     ...{ durationMs: 6000, sites },
     timeline: [
@@ -27,7 +27,7 @@ test("galera: whoever reads, reckons and writes undoes what came between", () =>
   expect(ledger).toMatchObject({ ackedWrites: 2, surviving: 1 });
 });
 
-test("yjs: a saved vote survives, if its city does", () => {
+test("yjs: an unreplicated acknowledged vote survives only if its disk does", () => {
   const votes = (disk: "kept" | "lost") =>
     done("yjs", {
       ...{ durationMs: 12_000, sites },
@@ -43,7 +43,7 @@ test("yjs: a saved vote survives, if its city does", () => {
   expect(votes("lost").metrics.lostWrites).toBe(1);
 });
 
-test("rds-multi-az: a primary whose standby is gone goes on alone, and what it saves then is in one place", () => {
+test("rds-multi-az: a primary without its standby keeps acknowledging unreplicated writes", () => {
   const { ledger, metrics } = done("rds-multi-az", {
     ...{ durationMs: 30_000, sites: sites.slice(0, 2) },
     timeline: [

@@ -15,7 +15,7 @@ function file(name: string, content: unknown): string {
 
 const plain = { name: "plain", durationMs: 1000, sites: ["mumbai", "pune"] };
 
-describe("a scenario that is wrong is refused in one line, with nothing on stdout", () => {
+describe("rejects an invalid scenario with a one-line error and empty stdout", () => {
   const cases: readonly (readonly [string, unknown, string])[] = [
     ["unknown field", { ...plain, traffik: [] }, "$.traffik: expected a known field"],
     ["missing field", { name: "x", sites: ["pune"] }, "$.durationMs: expected number"],
@@ -77,7 +77,7 @@ describe("a scenario that is wrong is refused in one line, with nothing on stdou
   });
 });
 
-test("one report a run, one line each, for every seed of a range", async () => {
+test("prints one report line for each seed in a range", async () => {
   const { status, stdout } = await sim(file("seeds.json", { ...plain, seed: 9 }), "--seeds", "3..5");
   expect(status).toBe(0);
   const reports = stdout
@@ -87,13 +87,13 @@ test("one report a run, one line each, for every seed of a range", async () => {
   expect(reports.map(({ seed }) => seed)).toEqual([3, 4, 5]);
 });
 
-test("whoever reads one line and leaves ends it quietly, long before its last seed", async () => {
+test("exits quietly when stdout is closed early", async () => {
   const endless = [file("endless.json", plain), "--seeds", "1..1000000"];
   expect(await runForOneLine(...endless)).toEqual({ status: 141, stderr: "" });
   expect(await runForOneLine("--schema")).toMatchObject({ stderr: "" });
 });
 
-test("YAML is read, the report and the trace are written, and the same seed gives the same digest", async () => {
+test("reads YAML, writes the report and trace, and passes the determinism check", async () => {
   const yaml = "name: y\ndurationMs: 900\nsites: [mumbai, pune]\nseed: 4\n";
   const { status, stdout } = await sim(
     file("scenario.yaml", yaml),
@@ -109,7 +109,7 @@ test("YAML is read, the report and the trace are written, and the same seed give
   for (const event of events) traceEventSchema.parse(JSON.parse(event));
 });
 
-test("an expectation that fails is status 1, and the report says what was found", async () => {
+test("exits with 1 and reports the actual value when an expectation fails", async () => {
   const wrong = {
     ...plain,
     expect: [
@@ -144,12 +144,12 @@ test("the schemas of scenario, report and trace are printed", async () => {
   expect(JSON.stringify(trace)).toContain("fault");
 });
 
-describe("a lesson is played with a class of bots", () => {
+describe("running a lesson with bots", () => {
   const say = { predict: "a", break: "b", see: "c", explain: "d" };
   const act = { id: "calm", title: "Nothing happens", minutes: 1, task: { do: "vote" }, seeMs: 1000, say };
   const lesson = (more: object) => ({ name: "short", minutes: 2, acts: [{ ...act, ...more }] });
 
-  test("one report an act, and the status says whether it kept its promise", async () => {
+  test("prints one report per act and exits with 1 if an expectation fails", async () => {
     const kept = file("kept.json", lesson({ expect: [{ metric: "lostShare", equals: 0 }] }));
     const broken = file("broken.json", lesson({ expect: [{ metric: "failovers", atLeast: 1 }] }));
     const [good, bad] = await Promise.all([
@@ -163,7 +163,7 @@ describe("a lesson is played with a class of bots", () => {
     expect(JSON.parse(bad.stdout).expect).toMatchObject([{ ok: false, actual: 0 }]);
   });
 
-  test("what is wrong in it is told in one line", async () => {
+  test("rejects an invalid lesson with a one-line error", async () => {
     const wrong = file("wrong.yaml", JSON.stringify(lesson({ cluster: { preset: "paxos" } })));
     expect(await sim("--lesson", wrong)).toEqual({
       status: 2,
@@ -176,7 +176,7 @@ describe("a lesson is played with a class of bots", () => {
   });
 });
 
-test("the same schedule is asked of other systems, one row each", async () => {
+test("--presets prints one comparison row per preset", async () => {
   const votes = { session: "ann", site: "route", everyMs: 200, mix: { increment: 1 }, keys: ["votes"] };
   const timeline = [
     { atMs: 2000, do: "partition", groups: [["mumbai"]] },
@@ -195,7 +195,7 @@ test("the same schedule is asked of other systems, one row each", async () => {
   expect(etcd).toMatchObject({ preset: "etcd-raft", lostWrites: 0 });
 });
 
-test("a scenario brings its own merge function, and every city shows what it makes of both sides", async () => {
+test("every site converges on the result of a scenario's custom merge function", async () => {
   const code = "function merge(a, b, before) { return a + b - before; }";
   const cluster = {
     mode: "active-active",

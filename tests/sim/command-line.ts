@@ -6,20 +6,20 @@ import { build } from "esbuild";
 
 type Result = { readonly status: number; readonly stdout: string; readonly stderr: string };
 
-/** A command line of this project, and a folder that it is called from. */
+/** One of the project's CLIs, with a temporary working folder. */
 export type CommandLine = {
   readonly folder: string;
   /** Writes a file there; returns its name. */
   readonly write: (name: string, text: string) => string;
   readonly run: (...args: readonly string[]) => Promise<Result>;
-  /** Reads one line of it and is gone, as `head -1` is; what it said on stderr, and its status. */
+  /** Closes stdout after the first output, like `head -1`. */
   readonly runForOneLine: (...args: readonly string[]) => Promise<Omit<Result, "stdout">>;
   readonly close: () => void;
 };
 
 /**
- * Runs a command line as a teacher would, each call in a process of its own, from another folder than the
- * project's. It is compiled once: to do so for every call takes longer than what most calls do.
+ * Runs a CLI as a user would: one process per call, outside the project folder. Bundles it once, because compiling
+ * takes longer than most calls.
  */
 export async function openCommandLine(entry: string): Promise<CommandLine> {
   const folder = mkdtempSync(join(tmpdir(), "faultline-command-"));

@@ -21,7 +21,7 @@ const put = (atMs: number, site: string, value: string) =>
 const get = (atMs: number, site: string) =>
   ({ atMs, do: "op", session: `r-${site}`, site, op: { f: "get", key: "x" } }) as const;
 
-test("[E112] without preVote a healed replica deposes a healthy primary, with it nothing happens", () => {
+test("[E112] a reconnected follower deposes a healthy leader only without preVote", () => {
   const timeline: Timeline = [
     { atMs: 2000, do: "isolate", site: "frankfurt" },
     { atMs: 12_000, do: "heal" },
@@ -38,7 +38,7 @@ test("[E112] without preVote a healed replica deposes a healthy primary, with it
   expect(disturbed.metrics.lostWrites).toBe(0);
 });
 
-test("[E117] a lease read is stale after a pause that outlasts the lease, a read-index read never", () => {
+test("[E117] after a pause longer than the lease, a lease read is stale but a read-index read is not", () => {
   const timeline: Timeline = [
     put(500, "mumbai", "old"),
     { atMs: 2000, do: "pause", site: "mumbai", forMs: 14_000 },
@@ -56,7 +56,7 @@ test("[E117] a lease read is stale after a pause that outlasts the lease, a read
   expect(lease.metrics.lostWrites + readIndex.metrics.lostWrites).toBe(0);
 });
 
-test("[E117] a lease read is stale where the primary's clock runs slow and the others' fast", () => {
+test("[E117] a lease read is stale if the leader's clock runs slow and the others run fast", () => {
   const drift = (site: string, driftPpm: number) => ({ atMs: 100, do: "clock", site, driftPpm }) as const;
   const often = (of: (atMs: number) => Timeline[number]): Timeline =>
     Array.from({ length: 100 }, (_, i) => of(7000 + i * 20));
@@ -73,9 +73,9 @@ test("[E117] a lease read is stale where the primary's clock runs slow and the o
   expect(verdict(play({}, timeline(200_000)), "linearizable")).not.toBe("violated");
 });
 
-test("[E123] with a vote lost on a disk one epoch has two primaries; with the disk kept it has one", () => {
+test("[E123] losing a vote with its disk allows two leaders in one epoch", () => {
   const timeline = (disk: "lost" | "kept"): Timeline => [
-    // Nobody but the voters hears that Frankfurt wins epoch 2. Then it forgets that it did.
+    // Only the voters learn that Frankfurt won epoch 2. Then Frankfurt loses that state.
     { atMs: 500, do: "cut", from: "pune", to: "coordinator" },
     { atMs: 500, do: "cut", from: "frankfurt", to: "coordinator" },
     { atMs: 1000, do: "crash", site: "mumbai" },

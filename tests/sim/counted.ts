@@ -3,7 +3,7 @@ import type { FullReport } from "../../lib/protocol/report";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import type { City } from "../../lib/scenario/cities";
 
-/** What a screen counts while a run goes on, without what the sites hold at its end. */
+/** The metrics computed from the trace alone, as during a live run. */
 export function countedLive(cities: readonly City[], events: readonly TraceEvent[]) {
   const live = createPodWatch(cities);
   for (const event of events) live.add(event);
@@ -11,7 +11,7 @@ export function countedLive(cities: readonly City[], events: readonly TraceEvent
   return { lostWrites, silentConflicts, failovers, writesOk };
 }
 
-/** The same of its report. */
+/** The same metrics from the final report. */
 export function countedInReport({ metrics, ledger }: Pick<FullReport, "metrics" | "ledger">) {
   const { lostWrites, silentConflicts, failovers } = metrics;
   return { lostWrites, silentConflicts, failovers, writesOk: ledger.ackedWrites };

@@ -8,7 +8,7 @@ import { type Run, runPlan } from "../../lib/sim/run";
 const sentinel: ClusterPatch = { preset: "redis-sentinel" };
 const vrrp: ClusterPatch = { preset: "keepalived-pair" };
 
-/** Clients at every site and one that follows the edge, each with a write twice a second. */
+/** Runs one client per site and one routed client, each writing twice a second. */
 function run(
   sites: string[],
   cluster: ClusterPatch,
@@ -42,14 +42,14 @@ function run(
 type RoleEvent = Extract<TraceEvent, { kind: "role" }>;
 const reigns = ({ events }: Run): readonly RoleEvent[] =>
   events.filter((event): event is RoleEvent => event.kind === "role" && event.role === "primary");
-/** Afterwards everybody is restarted. */
+/** Excludes the settling phase, which restarts every site. */
 const duringRun = (found: readonly RoleEvent[]) => found.filter(({ atMs }) => atMs < 25_000);
 const said = ({ events }: Run, text: string) =>
   events.filter((event) => event.kind === "note" && event.text.includes(text));
 const three = ["mumbai", "pune", "frankfurt"];
 const five = [...three, "london", "lagos"];
 
-test("[E128] a primary that hears too few monitors stops by itself, and learns who leads before it saves again", () => {
+test("[E128] a primary that reaches too few monitors stops writing until it learns the current primary", () => {
   const ended = run(three, { preset: "redis-cluster" }, [
     { atMs: 5000, do: "isolate", site: "mumbai" },
     { atMs: 15_000, do: "heal" },
@@ -68,8 +68,8 @@ test("[E128] a primary that hears too few monitors stops by itself, and learns w
 describe.each([
   { decider: "votes", preset: sentinel, sites: three },
   { decider: "peer", preset: vrrp, sites: three.slice(0, 2) },
-])("where $decider decides", ({ preset, sites }) => {
-  test("[E157] a synchronous write waits for a standby and for no coordinator", () => {
+])("with failover by $decider", ({ preset, sites }) => {
+  test("[E157] a synchronous write waits for a standby but not for the coordinator", () => {
     const cluster: ClusterPatch = { ...preset, ack: "sync" };
     const [, standby] = sites;
     const outcome = run(sites, cluster, [
@@ -79,14 +79,14 @@ describe.each([
     const acked = outcome.report.ops.filter((op) => op.status === "ok").map((op) => op.retMs ?? 0);
     expect(acked.some((atMs) => atMs < 2000)).toBe(true);
     expect(acked.some((atMs) => atMs > 20_000)).toBe(true);
-    // With one standby the cluster of two has nobody to wait for meanwhile, and does not go on alone.
+    // A two-site cluster blocks while its only standby is down.
     expect(acked.some((atMs) => atMs > 4500 && atMs < 9000)).toBe(sites.length === 3);
     expect(outcome.report.metrics.lostWrites).toBe(0);
   });
 });
 
 describe("votes (Redis Sentinel)", () => {
-  test("[E131][E135][E136][E140][E141] a crashed primary is found down by a quorum and replaced by an elected monitor's choice", () => {
+  test("[E131][E135][E136][E140][E141] a quorum detects a crashed primary and an elected monitor replaces it", () => {
     const outcome = run(three, sentinel, [{ atMs: 3000, do: "crash", site: "mumbai" }]);
     const [first, second, ...others] = duringRun(reigns(outcome));
     expect(first).toMatchObject({ site: "mumbai", epoch: 1 });
@@ -103,7 +103,7 @@ describe("votes (Redis Sentinel)", () => {
     expect(outcome.report.ledger.unaccounted).toBe(0);
   });
 
-  test("[E142] A2: an isolated primary goes on acknowledging, and still does for eight seconds after the heal", () => {
+  test("[E142] A2: an isolated primary keeps acknowledging until eight seconds after the heal", () => {
     const outcome = run(three, sentinel, [
       { atMs: 3000, do: "partition", groups: [["mumbai"]] },
       { atMs: 16_000, do: "heal" },
@@ -123,7 +123,7 @@ describe("votes (Redis Sentinel)", () => {
     expect(ending).toMatchObject({ reason: expect.stringContaining("went on as primary of epoch 1") });
   });
 
-  test("[E142] with epochs as a fence the window after the heal is one message long", () => {
+  test("[E142] epoch fencing stops the old primary one message after the heal", () => {
     const timeline = [
       { atMs: 3000, do: "partition", groups: [["mumbai"]] },
       { atMs: 16_000, do: "heal" },
@@ -134,7 +134,7 @@ describe("votes (Redis Sentinel)", () => {
     expect(outcome.report.ledger.unaccounted).toBe(0);
   });
 
-  test("[E138] of two monitors one is no majority: the quorum detects, and nobody may act", () => {
+  test("[E138] one of two monitors can detect a failure but lacks the majority to fail over", () => {
     const monitors = { count: 2, quorum: 1, majority: true };
     const timeline = [{ atMs: 3000, do: "crash", site: "mumbai" }];
     const outcome = run(three, { ...sentinel, monitors }, timeline);
@@ -151,7 +151,7 @@ describe("votes (Redis Sentinel)", () => {
   test.each<[string[], ScenarioInput["network"]]>([
     [three, { delayMs: 60, jitterMs: 60 }],
     [["oregon", "virginia", "dublin"], { delayMs: "geographic" }],
-  ])("[E138] monitors whose messages take their time hardly ever split the votes: %s", (sites, network) => {
+  ])("[E138] split votes are rare despite message delays: %s", (sites, network) => {
     const timeline = [{ atMs: 3000, do: "crash", site: sites[0] }];
     const outcomes = Array.from({ length: 20 }, (_, seed) =>
       run(sites, sentinel, timeline, { seed, network, durationMs: 12_000, settleMs: 0 }),
@@ -179,7 +179,7 @@ describe("votes (Redis Sentinel)", () => {
     expect(new Set(detectors)).toEqual(new Set(["london", "lagos"]));
   });
 
-  test("[E133][E138] A11 without the majority rule: two sites become primary in one epoch, and one history is left", () => {
+  test("[E133][E138] A11 without the majority rule: two sites become primary in one epoch, and one history survives", () => {
     const monitors = { count: 3, quorum: 1, majority: false };
     const outcome = run(three, { ...sentinel, monitors }, [
       { atMs: 3000, do: "partition", groups: [["mumbai"], ["pune"], ["frankfurt"]] },
@@ -195,7 +195,7 @@ describe("votes (Redis Sentinel)", () => {
     expect(outcome.report.ledger.unaccounted).toBe(0);
   });
 
-  test("[E143] a monitor that stood still convicts nobody", () => {
+  test("[E143] a paused monitor declares no site dead", () => {
     const outcome = run(three, sentinel, [{ atMs: 3000, do: "pause", site: "frankfurt", forMs: 8000 }]);
     expect(said(outcome, "stood still")).toHaveLength(1);
     const convicted = outcome.events.filter(
@@ -205,7 +205,7 @@ describe("votes (Redis Sentinel)", () => {
     expect(reigns(outcome)).toHaveLength(1);
   });
 
-  test("[E158] a primary that restarts leads at once by its own configuration, and nobody is elected", () => {
+  test("[E158] a restarted primary resumes from its own configuration, without an election", () => {
     const outcome = run(three, sentinel, [
       { atMs: 3000, do: "crash", site: "mumbai" },
       { atMs: 4500, do: "restart", site: "mumbai" },
@@ -221,7 +221,7 @@ describe("votes (Redis Sentinel)", () => {
   test.each([
     ["before anybody has noticed", 3200],
     ["after more writes than it had made", 4500],
-  ])("[E159] a primary that comes back empty %s leads on, and all copy its emptiness", (_, backMs) => {
+  ])("[E159] a primary that restarts empty %s stays primary and empties its replicas", (_, backMs) => {
     for (const seed of [1, 2, 3]) {
       const { report, events } = run(
         three,
@@ -241,7 +241,7 @@ describe("votes (Redis Sentinel)", () => {
     }
   });
 
-  test("[E142][E158] back after its successor was chosen it leads its own clients until a monitor converts it", () => {
+  test("[E142][E158] a replaced primary that restarts serves local clients until a monitor demotes it", () => {
     const outcome = run(three, sentinel, [
       { atMs: 3000, do: "crash", site: "mumbai" },
       { atMs: 12_000, do: "restart", site: "mumbai" },
@@ -254,7 +254,7 @@ describe("votes (Redis Sentinel)", () => {
     expect(final.mumbai).toMatchObject({ role: "replica", epoch: 2 });
   });
 
-  test("[E132][E145] with epochs as a fence it is not primary by memory, and the monitors elect anew", () => {
+  test("[E132][E145] with epoch fencing a restarted primary does not resume, and the monitors hold an election", () => {
     const outcome = run(three, { ...sentinel, fencing: ["epoch"] }, [
       { atMs: 3000, do: "crash", site: "mumbai" },
       { atMs: 3400, do: "restart", site: "mumbai" },
@@ -267,7 +267,7 @@ describe("votes (Redis Sentinel)", () => {
 });
 
 describe("peer (VRRP)", () => {
-  test("[E147] silence of three adverts and the skew of the priority makes a replica primary", () => {
+  test("[E147] a replica takes over after three missed adverts plus its priority skew", () => {
     const outcome = run(three, vrrp, [{ atMs: 3000, do: "crash", site: "mumbai" }]);
     const [, second, ...others] = reigns(outcome);
     expect(second).toMatchObject({ site: "pune", epoch: 2 });
@@ -295,7 +295,7 @@ describe("peer (VRRP)", () => {
     for (const keys of contents) expect(keys).toEqual(contents[0]);
   });
 
-  test("[E148] a primary that was paused never changed state: it goes past the other's epoch and announces nothing", () => {
+  test("[E148] a paused primary resumes in a higher epoch without announcing itself", () => {
     const outcome = run(["mumbai", "pune"], vrrp, [{ atMs: 3000, do: "pause", site: "mumbai", forMs: 8000 }]);
     expect(reigns(outcome).map(({ site, epoch }) => [site, epoch])).toEqual([
       ["mumbai", 1],
@@ -306,7 +306,7 @@ describe("peer (VRRP)", () => {
     expect(outcome.report.ledger.erased).toBeGreaterThan(5);
   });
 
-  test("[E149][E150] with preempt the better priority returns whatever its data is like; manual leaves it a replica", () => {
+  test("[E149][E150] preempt fails back to the higher priority regardless of its data; manual does not", () => {
     const timeline = [
       { atMs: 3000, do: "crash", site: "mumbai" },
       { atMs: 12_000, do: "restart", site: "mumbai" },
@@ -317,7 +317,7 @@ describe("peer (VRRP)", () => {
     expect(reigns(manual).map(({ site }) => site)).toEqual(["mumbai", "pune"]);
   });
 
-  test("[E149] A13: adverts that get lost and preempt make the primary flap, patience ends it", () => {
+  test("[E149] A13: lost adverts with preempt cause flapping, which a longer timeout prevents", () => {
     const lossy = { durationMs: 60_000, network: { delayMs: 20, lossPct: 35 } };
     const hasty = { ...vrrp, detector: { heartbeatMs: 1000, timeoutMs: 2000 } };
     const patient = { ...vrrp, detector: { heartbeatMs: 1000, timeoutMs: 12_000 } };
@@ -339,7 +339,7 @@ describe("swim", () => {
         event.target === target,
     );
 
-  test("[E152][E153][E156] a crashed site is suspected, found dead by several, and the coordinator takes their word", () => {
+  test("[E152][E153][E156] peers declare a crashed site dead and the coordinator fails over", () => {
     const outcome = run(five, swim, [{ atMs: 3000, do: "crash", site: "mumbai" }]);
     expect(found(outcome, "dead", "mumbai").length).toBeGreaterThanOrEqual(4);
     const view = outcome.events.find((event) => event.kind === "view" && event.epoch === 2);
@@ -347,14 +347,14 @@ describe("swim", () => {
     expect(view?.atMs).toBeLessThan(16_000);
   });
 
-  test("[E152] a cut between two sites is bridged by the helpers: nobody is suspected", () => {
+  test("[E152] indirect probes bypass a cut link, so no site is suspected", () => {
     const outcome = run(five, swim, [{ atMs: 3000, do: "cut", from: "pune", to: "lagos" }]);
     expect(found(outcome, "suspect", "lagos")).toEqual([]);
     expect(found(outcome, "suspect", "pune")).toEqual([]);
   });
 
-  test("[E154] who was only slow refutes the suspicion by a higher incarnation", () => {
-    // Chance decides when it is probed next: a second later it is suspected, and three later found dead.
+  test("[E154] a slow site refutes suspicion with a higher incarnation", () => {
+    // The next probe is random. Suspicion follows a second later, and a death verdict three after that.
     const suspected = [1, 2, 3, 4, 5, 6].filter((seed) => {
       const slow = { atMs: 3000, do: "pause", site: "lagos", forMs: 4000 };
       const outcome = run(five, swim, [slow], { seed, durationMs: 12_000 });
@@ -367,7 +367,7 @@ describe("swim", () => {
     expect(suspected.length).toBeGreaterThan(3);
   });
 
-  test("[E155] a site that is cut off alone blames itself: it grows slower to accuse", () => {
+  test("[E155] an isolated site lowers its local health and suspects others more slowly", () => {
     const outcome = run(five, swim, [
       { atMs: 3000, do: "isolate", site: "lagos" },
       { atMs: 23_000, do: "heal" },

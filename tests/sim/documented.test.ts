@@ -10,7 +10,7 @@ const faultMs = 4000;
 const healMs = 16_000;
 const cities = ["mumbai", "pune", "frankfurt", "virginia", "sydney", "tokyo"];
 
-/** The verbs that begin and end a fault of the first site, or of every other. */
+/** The verbs that start and end a fault at the first site or, for `alone`, at all others. */
 function faultOf(fault: DocumentedFault, [first = "", ...others]: readonly string[]) {
   const pair = (begin: string, end: string, sites: readonly string[]) =>
     sites.flatMap((site) => [
@@ -29,7 +29,7 @@ function faultOf(fault: DocumentedFault, [first = "", ...others]: readonly strin
   }
 }
 
-/** The last word that two clients hear before the fault ends, and whether anything saved was lost. */
+/** The last results of a local and a routed client during the fault, and whether any write was lost. */
 function toldInLab(preset: string, fault: DocumentedFault) {
   const { sites: count } = must(
     presets.find(({ name }) => name === preset),
@@ -60,15 +60,15 @@ const documented = presets.flatMap(({ name, documented: runs }) =>
   runs === undefined ? [] : [{ name, runs }],
 );
 
-describe.each(documented)("$name does what is written of the real one", ({ name, runs }) => {
+describe.each(documented)("$name matches its vendor documentation", ({ name, runs }) => {
   test.each(runs)("$fault: $text", ({ fault, inside, world, inLab, isLossy = false }) => {
     const { why: _, ...differs } = { why: "", ...inLab };
-    // Acknowledged by a majority, by a standby, or where nobody else wrote the key: little of it may be lost.
+    // Losses are rare here: writes are acknowledged by a majority or a standby, or have a key to themselves.
     expect(toldInLab(name, fault)).toEqual({ inside, world, isLossy, ...differs });
   });
 });
 
-test("every real system was measured, or is on record with what is written of it", () => {
+test("every preset has measured or documented behaviour", () => {
   const unknown = presets.filter((preset) => !measuredOf(preset.name) && !preset.documented);
   expect(unknown).toEqual([]);
 });

@@ -10,7 +10,7 @@ import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 import { readYaml } from "../../lib/tools/reading/document";
 
-/** A listing by its name. */
+/** Extracts a named code block from a docs page. */
 function listing(name: string, page = "scripting"): string {
   const docs = readFileSync(`app/docs/${page}.md`, "utf8");
   return new RegExp(`\`\`\`\\w+ ${name}\\n(.*?)\`\`\``, "s").exec(docs)?.[1] ?? "";
@@ -18,13 +18,13 @@ function listing(name: string, page = "scripting"): string {
 const scenario = listing("Example: a scenario");
 const commands = listing("Example: command lines").trim().split("\n");
 
-// npm looks for the project from here upwards.
+// Must be inside the project, because npm searches upwards for package.json.
 mkdirSync("test-results", { recursive: true });
 const folder = mkdtempSync(join("test-results", "examples-"));
 writeFileSync(join(folder, "my-scenario.yaml"), scenario);
 afterAll(() => rmSync(folder, { recursive: true }));
 
-/** Reads the first line of what a command prints, as one does who tries it out. */
+/** Pipes a command into `head -1`. */
 function tried(
   command: string,
 ): Promise<{ readonly line: string; readonly stderr: string; readonly status: number }> {
@@ -36,17 +36,17 @@ function tried(
   });
 }
 
-test("the command lines of the docs run as they stand there, in their order, and end quietly after the first line", async () => {
+test("the documented commands run verbatim and in order, and exit quietly when piped to head", async () => {
   expect(commands.length).toBeGreaterThan(8);
   for (const command of commands) {
     const { line, stderr, status } = await tried(command);
     expect({ command, line, stderr }).toEqual({ command, line: expect.stringMatching(/\n$/), stderr: "" });
-    // All is well, something was shown to be broken, or more would have come.
+    // Success, a violation found, or SIGPIPE.
     expect([0, 1, 141], command).toContain(status);
   }
 }, 600_000);
 
-test("the merge function of the docs adds up what two cities counted at once", async () => {
+test("the documented merge function sums concurrent increments", async () => {
   const cluster = JSON.parse(listing("A cluster with a merge function, in a scenario", "merging"));
   await openForRules(cluster.app.rules);
   const like = (atMs: number, site: string) => ({
@@ -67,7 +67,7 @@ test("the merge function of the docs adds up what two cities counted at once", a
   expect(runPlan(plan.value).report.expect).toMatchObject([{ ok: true }]);
 });
 
-test("the question of the docs, put into an act, is one that a lesson may ask", () => {
+test("the documented question is valid in a lesson", () => {
   const question = readYaml(listing("A question whose wrong answers say why", "README"));
   if (!question.ok) throw new Error(question.error);
   const lesson = must(lessonNamed("taster"), "it is bundled");

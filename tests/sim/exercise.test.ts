@@ -15,7 +15,7 @@ const count = process.env.FAULTLINE_SEEDS === undefined ? 1000 : Number(process.
 const seeds = Array.from({ length: count }, (_, n) => n + 1);
 beforeAll(() => openForRules([{ key: "*", rule: "code", code: "" }]));
 
-/** The first accident that goes wrong, in words. */
+/** Describes the first failing test case, or returns null. */
 function failure(id: string, cluster: ReturnType<typeof clusterWith>): string | null {
   for (const seed of seeds) {
     const { wrong } = judgeStory(must(people[id], id), storyOf(seed), cluster);
@@ -25,7 +25,7 @@ function failure(id: string, cluster: ReturnType<typeof clusterWith>): string | 
 }
 
 test.each(exercises)(
-  "$id: the right function holds in every accident, and each wrong one is caught",
+  "$id: the correct function passes every test case and each wrong one fails",
   (exercise) => {
     const { id, answers, cure, start } = exercise;
     const [right, ...wrong] = answers;
@@ -37,7 +37,7 @@ test.each(exercises)(
   },
 );
 
-test("a judge who keeps one merge rule sees what cities with all of them show", () => {
+test("judging with a single merge rule matches a full simulation", () => {
   for (const { id, answers, cure } of exercises) {
     const about = must(people[id], id);
     const clusters = [
@@ -52,14 +52,17 @@ test("a judge who keeps one merge rule sees what cities with all of them show", 
   }
 });
 
-test.each(exercises)("$id begins with a story as its first function tells it", ({ id, start }) => {
-  const { story, played } = must(new Map(Object.entries(firstStories)).get(id), id);
-  const again = playStory(must(people[id], id), story as unknown as Story, clusterWith(start));
-  expect(JSON.parse(JSON.stringify(again))).toEqual(played);
-  expect(played.wrong).not.toBeNull();
-});
+test.each(exercises)(
+  "$id: the precomputed first test case matches a run of the starter function",
+  ({ id, start }) => {
+    const { story, played } = must(new Map(Object.entries(firstStories)).get(id), id);
+    const again = playStory(must(people[id], id), story as unknown as Story, clusterWith(start));
+    expect(JSON.parse(JSON.stringify(again))).toEqual(played);
+    expect(played.wrong).not.toBeNull();
+  },
+);
 
-test("the smallest story is short, and still goes wrong", () => {
+test("a shrunk test case is short and still fails", () => {
   const { cart } = people;
   const code = "function merge(a, b) { return [...a, ...b]; }";
   const story = smallestStory(must(cart, "cart"), storyOf(1), clusterWith(code));
@@ -74,7 +77,7 @@ test("the smallest story is short, and still goes wrong", () => {
   expect(ends).toEqual(ends.map(() => merges[0]?.result));
 });
 
-test("[E184] a function counts every like once among six cities, though nobody has asked for causal delivery", () => {
+test("[E184] a merge function counts each like once across six cities without causal delivery configured", () => {
   const sites = cities.slice(0, 6).map(({ id }) => id);
   const code = "function merge(a, b, before) { return a + b - before; }";
   const plan = planOf({
@@ -104,7 +107,7 @@ test.each([
   expect(failure(id, clusterWith(inventing))).toContain("which nobody wrote");
 });
 
-test("each merge of a story carries its own console output", () => {
+test("each merge of a test case carries its own console output", () => {
   const code = "function merge(a, b, before) { console.log(a, b, before); return a + b - before; }";
   const { merges, wrong } = playStory(must(people.likes, "likes"), storyOf(1), clusterWith(code));
   expect(wrong).toBeNull();

@@ -18,10 +18,10 @@ import { servedSteps } from "../../lib/tools/solo/time";
 import { type WhatIfRow, whatIf } from "../../lib/tools/solo/what-if";
 
 const seeds = Number(process.env.FAULTLINE_SEEDS ?? 100);
-/** Each seed plays every twentieth accident; all of all hundred take an hour (`FAULTLINE_SHARES=1`). */
+/** Each seed runs one fault in twenty. All faults with 100 seeds take an hour (`FAULTLINE_SHARES=1`). */
 const shares = Number(process.env.FAULTLINE_SHARES ?? 20);
 
-/** Holds the miniatures of some kinds to what is expected of them; each part is a file of its own, so that two cores share them. */
+/** Tests presets against their expected behaviour under each fault. Called from several files, to run in parallel. */
 export function testExpectations(kinds: readonly Kind[]): void {
   const all = kinds.flatMap(({ presets, ...kind }) => presets.map((name) => ({ ...kind, name })));
   describe.each(all.map((each, place) => ({ ...each, place })))("$name", (each) => {
@@ -40,16 +40,16 @@ export function testExpectations(kinds: readonly Kind[]): void {
         const served = servedUnlike(row, expected);
         if (served.length > 0) late.push(`seed ${seed}: ${served.join(", ")}`);
       }
-      // Now and then everybody there only looks, and nobody votes, while a leader cut off still says yes.
+      // Occasionally the clients of a partitioned primary only read, so nothing is lost.
       if (quiet.length > played / 10) surprises.push(...quiet);
-      // Votes are split now and then, several times running in a few runs of a hundred.
+      // A few runs in a hundred have several split votes in a row.
       if (each.isElected !== true || late.length > Math.max(1, played / 20)) surprises.push(...late);
       expect(surprises).toEqual([]);
     });
   });
 }
 
-/** What an accident comes to under a preset, as a row of "What if?" tells it. */
+/** The "What if?" row for a preset and a fault. */
 function befalls(preset: string, accident: Accident, seed: number): WhatIfRow {
   const row = whatIf(underPreset(accidentOf(accident, seed), preset), preset);
   if (!row.ok) throw new Error(`${preset}: ${row.error}`);
@@ -64,7 +64,6 @@ function servedBefore({ served }: Pick<WhatIfRow, "served">): number {
   return Math.round(share * cities.length);
 }
 
-/** In what a run is served otherwise than expected, each with what it was. */
 function servedUnlike(row: WhatIfRow, { served, downS, worstS }: Expectation): readonly string[] {
   const inRange = (name: string, value: number, [least, most]: Range) =>
     value >= least && value <= most ? [] : [`${name} ${value}, not ${least} to ${most}`];
@@ -75,7 +74,6 @@ function servedUnlike(row: WhatIfRow, { served, downS, worstS }: Expectation): r
   ];
 }
 
-/** In what its data are not as expected. */
 function keptUnlike(row: WhatIfRow, { lost, stale }: Expectation, conflicts: boolean): readonly string[] {
   const isLikely = (name: string, count: number, likely: Likely) =>
     likely === "perhaps" || count > 0 === (likely === "yes") ? [] : [`${name} ${count}, not ${likely}`];

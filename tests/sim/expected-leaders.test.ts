@@ -4,7 +4,7 @@ import { leaders } from "../../lib/scenario/expected/one-leader";
 import { presets } from "../../lib/scenario/presets/all";
 import { testExpectations } from "./expectations";
 
-test("somebody knows what to expect of every preset", () => {
+test("every preset has fault expectations", () => {
   const known = kinds.flatMap(({ presets: names }) => names);
   expect([...known].sort()).toEqual(presets.map(({ name }) => name).sort());
 });

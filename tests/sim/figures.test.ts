@@ -6,7 +6,7 @@ import { runPlan } from "../../lib/sim/run";
 
 const sites = ["mumbai", "pune", "delhi", "frankfurt", "lima"];
 
-/** Every city writes and reads the same two keys, `everyMs`, while `timeline` happens. */
+/** Every city reads and writes the same two keys at intervals of `everyMs` during `timeline`. */
 function reportOf(
   cluster: ClusterPatch & { readonly preset?: string },
   seed: number,
@@ -22,51 +22,45 @@ function reportOf(
   return runPlan(plan.value, { checks: [] }).report;
 }
 
-test.each([1, 2])(
-  "in a split readers lack what the other side has saved, and in a whole network nothing (seed %i)",
-  (seed) => {
-    const everywhere = { preset: "dynamodb-global-tables" };
-    const split = [
-      {
-        atMs: 3000,
-        do: "partition",
-        groups: [
-          ["mumbai", "pune"],
-          ["delhi", "frankfurt", "lima"],
-        ],
-      },
-      { atMs: 9000, do: "heal" },
-    ];
-    expect(reportOf(everywhere, seed, []).metrics.staleReads).toBe(0);
-    expect(reportOf(everywhere, seed, split).metrics.staleReads).toBeGreaterThan(30);
-  },
-);
+test.each([1, 2])("reads are stale during a partition and never without one (seed %i)", (seed) => {
+  const everywhere = { preset: "dynamodb-global-tables" };
+  const split = [
+    {
+      atMs: 3000,
+      do: "partition",
+      groups: [
+        ["mumbai", "pune"],
+        ["delhi", "frankfurt", "lima"],
+      ],
+    },
+    { atMs: 9000, do: "heal" },
+  ];
+  expect(reportOf(everywhere, seed, []).metrics.staleReads).toBe(0);
+  expect(reportOf(everywhere, seed, split).metrics.staleReads).toBeGreaterThan(30);
+});
 
 test.each([
   { verb: { do: "isolate", site: "mumbai" }, isFalse: false },
   { verb: { do: "pause", site: "mumbai", forMs: 6000 }, isFalse: false },
   { verb: { do: "crash", site: "mumbai" }, isFalse: false },
-  // It leads on, every copy hears it, and the coordinator alone takes it for dead.
+  // The primary still reaches every replica. Only the coordinator considers it dead.
   { verb: { do: "cut", from: "mumbai", to: "coordinator" }, isFalse: true },
-])("a failover is false only where its leader was there for the others: $verb", ({ verb, isFalse }) => {
+])("a failover is false only if the replicas could still reach the primary: $verb", ({ verb, isFalse }) => {
   const { metrics } = reportOf({ preset: "postgres-async" }, 1, [{ atMs: 3000, ...verb }]);
   expect(metrics).toMatchObject({ failovers: 1, falseFailovers: isFalse ? 1 : 0 });
 });
 
-test.each([1, 2])(
-  "the preferred leader leads again, though everybody writes all the time (seed %i)",
-  (seed) => {
-    const gone = [
-      { atMs: 3000, do: "crash", site: "mumbai" },
-      { atMs: 7000, do: "restart", site: "mumbai" },
-    ];
-    const { roles } = reportOf({ mode: "active-passive", failback: "preempt" }, seed, gone, {
-      ...{ everyMs: 50, durationMs: 16_000 },
-    });
-    expect(roles.flatMap(({ site, role }) => (role === "primary" ? [site] : []))).toEqual([
-      "mumbai",
-      "pune",
-      "mumbai",
-    ]);
-  },
-);
+test.each([1, 2])("fails back to the preferred primary under constant writes (seed %i)", (seed) => {
+  const gone = [
+    { atMs: 3000, do: "crash", site: "mumbai" },
+    { atMs: 7000, do: "restart", site: "mumbai" },
+  ];
+  const { roles } = reportOf({ mode: "active-passive", failback: "preempt" }, seed, gone, {
+    ...{ everyMs: 50, durationMs: 16_000 },
+  });
+  expect(roles.flatMap(({ site, role }) => (role === "primary" ? [site] : []))).toEqual([
+    "mumbai",
+    "pune",
+    "mumbai",
+  ]);
+});

@@ -4,7 +4,7 @@ import { runPlan } from "../../lib/sim/run";
 
 const sites = ["frankfurt", "montreal", "lagos", "mumbai", "tokyo"];
 
-/** Five cities whose people count something, each on its own; the first city is the first primary. */
+/** Clients in five cities each increment their own counter. The first city is the initial primary. */
 function play(preset: string, timeline: readonly object[], more: object = {}) {
   const plan = planOf({
     ...{ name: "Homes", seed: 3, durationMs: 30_000, sites, cluster: { preset }, timeline },
@@ -24,7 +24,7 @@ const cutOff = [
   { atMs: 19_000, do: "heal" },
 ];
 
-test("one server that is cut off serves its own people, and nobody else for as long as it lasts", () => {
+test("an isolated single server serves only the clients in its own city", () => {
   const { ops, metrics } = play("single", cutOff);
   const during = ops.filter(({ callMs }) => callMs > 5100 && callMs < 13_500);
   const served = new Set(during.filter(({ status }) => status === "ok").map(({ home }) => home));
@@ -34,7 +34,7 @@ test("one server that is cut off serves its own people, and nobody else for as l
   expect(metrics.worstMs).toBeLessThan(15_500);
 });
 
-test("where every city writes, nobody waits for another one; a quorum shows what it costs the minority", () => {
+test("isolation causes no downtime under active-active, but blocks the minority under consensus", () => {
   expect(play("dynamodb-global-tables", cutOff).metrics).toMatchObject({ downMs: 0, worstMs: 0 });
   const { downMs, worstMs } = play("etcd-raft", cutOff).metrics;
   expect(downMs).toBeGreaterThan(1000);
@@ -42,7 +42,7 @@ test("where every city writes, nobody waits for another one; a quorum shows what
   expect(worstMs).toBeGreaterThan(13_000);
 });
 
-test("a write takes as long as the way: next to nothing at home, the distance elsewhere", () => {
+test("write latency depends on the client's distance from the server", () => {
   const { ops } = play("single", []);
   const took = (home: string) => {
     const [first] = ops.filter((op) => op.home === home);
@@ -52,7 +52,7 @@ test("a write takes as long as the way: next to nothing at home, the distance el
   expect(took("tokyo")).toBeGreaterThan(100);
 });
 
-test("a home is a site or a city of the list, and belongs to clients of the world", () => {
+test("`home` must be a site or built-in city, and is allowed only for routed clients", () => {
   const plan = (row: object) =>
     planOf({
       ...{ name: "Homes", durationMs: 1000, sites, cluster: { preset: "single" } },
@@ -64,7 +64,7 @@ test("a home is a site or a city of the list, and belongs to clients of the worl
 });
 
 test.each(["postgres-async", "redis-sentinel", "etcd-raft"])(
-  "%s: however often its clients ask again, a vote counts once, and none is lost without a word",
+  "%s: a retried vote counts once and every loss is reported",
   (preset) => {
     const crash = [
       { atMs: 3000, do: "partition", groups: [["frankfurt"]] },

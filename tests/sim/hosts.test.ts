@@ -19,19 +19,19 @@ function planFor(scenario: ScenarioInput) {
   return plan.value;
 }
 
-/** What went wrong around the machines: sites killed, disks that failed, inboxes that overflowed, operations asked again. */
+/** Counts of killed sites, failed disks, inbox overflows and retried operations. */
 type Met = { kills: number; failures: number; drops: number; repeats: number };
 
 /**
- * Breaks what surrounds the machines, which no scenario can say: processes are killed between any two of their
- * parts, disks fail, little fits a site's inbox, the coordinator's store is out for a while, and clients ask again.
+ * Injects host-level faults that scenarios cannot express: kills at arbitrary points, disk failures, a tiny inbox, an
+ * outage of the coordinator's store, and client retries.
  */
 function runSurrounded(row: PromiseRow, seed: number, met: Met) {
   const random = randomStream(seed, "surroundings");
   const scenario = { ...swarmScenario(row.swarm, seed), retry: true };
   let world: World | null = null;
 
-  /** Within the time that its disk takes for what it has just spoken of. */
+  /** Kills the sender while its disk write may still be pending. */
   function killSoon(node: NodeId): void {
     if (world === null) return;
     const { schedule, host, perform } = world;
@@ -72,11 +72,11 @@ function runSurrounded(row: PromiseRow, seed: number, met: Met) {
   return violationsOf(run, ["rules", ...row.holds]).map(({ what }) => `seed ${seed}: ${what}`);
 }
 
-/** Kills the coordinator's process again and again, at moments that fall between any two of its duties. */
+/** Kills the coordinator repeatedly at random times. */
 function killCoordinator({ schedule, coordinator, connect }: World, seed: number): void {
   const random = randomStream(seed, "kills");
   for (let atMs = 500 + random.below(1000); atMs < 5000; atMs += 1 + random.below(2500)) {
-    // Some kills follow each other within the time that its store takes.
+    // Some kills land during a single write to its store.
     for (const afterMs of [0, 0.4, 0.8])
       schedule.after(atMs + afterMs, () => {
         coordinator.restart();
@@ -88,7 +88,7 @@ function killCoordinator({ schedule, coordinator, connect }: World, seed: number
 const surrounded = ["async", "sync", "redis-sentinel", "consensus", "quorum R+W>N", "active-active crdt"];
 
 test.each(promiseRows.filter(({ name }) => surrounded.includes(name)))(
-  "[C2] $name: what is promised holds although processes die between any two parts, disks fail, inboxes overflow, the store is out and clients ask again",
+  "[C2] $name: guarantees hold despite kills, disk failures, inbox overflows, store outages and retries",
   (row) => {
     const met = { kills: 0, failures: 0, drops: 0, repeats: 0 };
     const seeds = Array.from({ length: 10 }, (_, i) => i + 1);
@@ -97,7 +97,7 @@ test.each(promiseRows.filter(({ name }) => surrounded.includes(name)))(
   },
 );
 
-/** A change of mode whose views take their time, so that a site may hear of it from another one first. */
+/** A mode change with delayed views, so that a site may learn of it from a peer first. */
 function lateViews(seed: number): ScenarioInput {
   const random = randomStream(seed, "late views");
   const sites = ["mumbai", "pune", "frankfurt"];
@@ -113,7 +113,6 @@ function lateViews(seed: number): ScenarioInput {
   };
 }
 
-/** The longest time that any site spent copying its data. */
 function longestCopyMs(events: readonly TraceEvent[]): number {
   let longest = 0;
   const since = new Map<string, number>();
@@ -126,7 +125,7 @@ function longestCopyMs(events: readonly TraceEvent[]): number {
   return longest;
 }
 
-test("a request for a copy that comes before the view does is no stall; forgotten, as it once was, it is one of nine seconds", () => {
+test("a sync request that arrives before its view causes no stall, whereas dropping it costs nine seconds", () => {
   const forgetful = mishearing((input, engine) => {
     if (input.type !== "message" || input.message.type !== "copy-request") return input;
     return input.message.generation > (engine.snapshot().view?.generation ?? 0) ? null : input;

@@ -2,7 +2,7 @@ import { expect } from "vitest";
 import { createJudge } from "../../lib/history/writes/judge";
 import type { Run } from "../../lib/sim/run";
 
-/** What screens tell of a run while it goes on must be what its report says in the end. */
+/** The live loss and conflict counts must equal those in the final report. */
 export function expectToldLive({ events, report }: Run, seed: number): void {
   const live = createJudge();
   for (const event of events) live.add(event);

@@ -21,7 +21,7 @@ const room = cities.slice(0, 30);
 const sites = room.map(({ id }) => id);
 const healedMs = 12_000;
 
-/** Thirty students vote about once a second, and the room is cut in two. */
+/** Thirty students vote about once a second through a partition. */
 function traceUnder(cluster: object): readonly TraceEvent[] {
   const plan = planOf({
     ...{ name: "votes", seed: 1, durationMs: 14_000, sites, cluster, network: { delayMs: 20, jitterMs: 15 } },
@@ -38,7 +38,7 @@ function traceUnder(cluster: object): readonly TraceEvent[] {
   return runPlan(plan.value, { detail: "outline", checks: [] }).events;
 }
 
-/** Each tab ships its trace once a second, at a moment of its own. */
+/** Each tab sends its trace once a second, at its own offset. */
 function shippedAt({ site, atMs }: TraceEvent): number {
   const place = (sites as readonly string[]).indexOf(site);
   const ownMs = (place * 377) % shipEveryMs;
@@ -56,7 +56,7 @@ function eachSecond(events: readonly TraceEvent[], comesAt: (event: TraceEvent) 
 }
 
 test.each([{ mode: "active-active", merge: "lww" }, { preset: "cassandra-one" }])(
-  "while traces are on their way no more votes are called lost than are, and in the end just as many: %o",
+  "late traces do not inflate the lost count, which ends up exact: %o",
   (cluster) => {
     const events = traceUnder(cluster);
     const [truth, live] = [eachSecond(events, ({ atMs }) => atMs), eachSecond(events, shippedAt)];
@@ -67,12 +67,12 @@ test.each([{ mode: "active-active", merge: "lww" }, { preset: "cassandra-one" }]
   },
 );
 
-test("a class has caught up when every site has told that it has what was written before the heal", () => {
+test("a class has caught up once every site has reported all writes from before the heal", () => {
   const live = eachSecond(traceUnder({ mode: "active-active", merge: "lww" }), shippedAt);
   expect(live.findIndex(({ hasCaughtUp }) => hasCaughtUp)).toBe(healedMs / 1000 + 1);
 });
 
-/** Five students ask about three times a second, far from each other, and the room is cut in two. */
+/** Five distant students each send about three requests a second through a partition. */
 function smallClass(cluster: object, mix: object) {
   const few = sites.slice(0, 5);
   const plan = planOf({
@@ -98,7 +98,7 @@ function smallClass(cluster: object, mix: object) {
 }
 
 test.each([{ preset: "postgres-async", readFrom: "local" }, { preset: "yjs" }, { preset: "cassandra-one" }])(
-  "a read that lacked a write is counted though that write is told of after it: %o",
+  "a stale read is counted even if the missed write is reported after it: %o",
   (cluster) => {
     const { events, asArrived } = smallClass(cluster, { put: 1, get: 3 });
     const staleIn = (trace: readonly TraceEvent[]) => {
@@ -112,7 +112,7 @@ test.each([{ preset: "postgres-async", readFrom: "local" }, { preset: "yjs" }, {
 );
 
 test.each(["dynamodb-global-tables", "cassandra-one"])(
-  "put in order, a trace that came late and by wrong clocks is replayed as it happened: %s",
+  "a late trace with skewed clocks replays correctly once causally sorted: %s",
   (preset) => {
     const { events, report, asArrived } = smallClass({ preset }, { increment: 1 });
     const byOwnClocks = asArrived.map((event) => {
@@ -157,14 +157,14 @@ test.each([
   ["yjs", "single"],
   ["riak", "postgres-async"],
   ["postgres-async", "dynamodb-global-tables"],
-])("a write is judged by the system that took it, though told of after the switch: %s to %s", (from, to) => {
+])("a write reported after a switch is judged under the preset that accepted it: %s to %s", (from, to) => {
   for (const timeline of [[], leftOut]) {
     const { gone, told } = switchedClass(from, to, timeline);
     expect(told).toEqual([gone, gone]);
   }
 });
 
-test("sites that each claim to have copied the other's write first keep all their events, in their own order", () => {
+test("a causal cycle loses no events and preserves each site's order", () => {
   const told = traceOf(
     [1, "a", arrival("apply", "t:1", { b: 1 }, null)],
     [2, "a", arrival("append", "s:1", { a: 1 }, null)],
@@ -174,7 +174,7 @@ test("sites that each claim to have copied the other's write first keep all thei
   expect(inCausalOrder(told).map(({ atMs }) => atMs)).toEqual([3, 4, 1, 2]);
 });
 
-test("a file in which twenty thousand sites wait for each other is put in order whole", () => {
+test("sorts a causal chain through 20,000 sites without losing events", () => {
   const told = Array.from({ length: 20_000 }, (_, n) =>
     traceOf(
       [n, `site-${n}`, arrival("apply", `s:${n + 1}`, {}, null)],
@@ -184,7 +184,7 @@ test("a file in which twenty thousand sites wait for each other is put in order 
   expect(inCausalOrder(told).length).toBe(told.length);
 });
 
-test("a message that by the clocks arrives before it has left is drawn as arrived", () => {
+test("a message timestamped as received before it was sent is drawn as delivered", () => {
   const [from, to] = [must(sites[0], "a site"), must(sites[1], "another")];
   const message = { from, to, msg: "append", size: 1 };
   const told = traceOf([9, to, { kind: "recv", ...message }], [10, from, { kind: "send", ...message }]);
@@ -195,7 +195,7 @@ test("a message that by the clocks arrives before it has left is drawn as arrive
   expect(strokes).toMatchObject([{ sentMs: 10, arrival: { atMs: 9 } }]);
 });
 
-test("a message that a cut swallowed is not drawn as arriving, although no tab tells of its loss", () => {
+test("a message lost in a partition is not drawn as delivered, even without a drop event", () => {
   const few = sites.slice(0, 5);
   const plan = planOf({
     ...{ name: "votes", seed: 1, durationMs: 12_000, sites: few, network: { delayMs: "geographic" } },
@@ -218,14 +218,14 @@ test("a message that a cut swallowed is not drawn as arriving, although no tab t
   expect(arrivedIn(events.filter(({ kind }) => kind !== "drop"))).toEqual(arrivedIn(events));
 });
 
-test("a sibling that a switch left out stays lost when a copy of it is told of late (chain 153)", () => {
+test("a sibling dropped by a switch stays lost when a replica reports it late (chain 153)", () => {
   const scenario = switchScenario(153, [], ({ name }) => name !== "couchdb");
   const traffic = (scenario.traffic ?? []).map((each) => ({
     ...{ ...each, everyMs: Math.max(400.013, each.everyMs) },
     ...{ mix: { add: 1 }, keys: ["k"] },
   }));
   const { events, report } = judgeScenario({ ...scenario, traffic }, []).run;
-  // The seed of the next system tells at once, and the other city a second late.
+  // The next generation's seed reports immediately, and the other city a second late.
   const toldAt = ({ site, atMs }: TraceEvent) => atMs + (site === "pune" ? shipEveryMs : 0);
   const watch = createPodWatch(room);
   for (const event of events.toSorted((a, b) => toldAt(a) - toldAt(b))) watch.add(event);
@@ -237,14 +237,14 @@ function linearizable(events: readonly TraceEvent[], config: Cluster) {
   return checksOf(run, operationsOf(events), ["linearizable"])[0]?.verdict;
 }
 
-test("votes in a consensus violate nothing where a tab's last events never came", () => {
+test("a tab's missing final events cause no false violation under consensus", () => {
   const { events, report } = smallClass({ preset: "etcd-raft" }, { increment: 2, get: 1 });
   const told = events.filter(({ site, atMs }) => site !== sites[1] || atMs < 13_000);
-  // Votes without an answer in the cut are more than the search gets through, in the whole trace too.
+  // The partition leaves too many unknown outcomes for the search budget, even in the full trace.
   expect([events, told].map((trace) => linearizable(trace, report.config))).toEqual(["unknown", "unknown"]);
 });
 
-test("a read of a city's write that nobody has told of yet is no violation; of nobody's write it is", () => {
+test("reading an unreported write from a known city is no violation, but a thin-air read is", () => {
   const { events, report } = smallClass({ preset: "etcd-raft" }, { put: 1, get: 1 });
   const told = events.filter(
     (event) => event.atMs < 11_000 || (event.site !== sites[1] && !isArrival(event)),

@@ -6,7 +6,7 @@ import { runPlan } from "../../lib/sim/run";
 
 type Event = NonNullable<ScenarioInput["timeline"]>[number];
 
-/** Two halves write while they cannot hear each other, then heal, and then everybody moves to another mode. */
+/** Both sides of a partition write, the network heals, and the cluster switches to another preset. */
 function move(
   cluster: ScenarioInput["cluster"],
   to: string,
@@ -42,7 +42,7 @@ function move(
 
 const put = (at: string) => ({ f: "put", key: "seat", value: at });
 
-test("[E57] what stood side by side in a quorum is kept once too, and the other value discarded", () => {
+test("[E57] leaving quorum mode keeps one sibling and discards the other", () => {
   const cluster = { preset: "riak", quorum: { n: 3, r: 1, w: 1 } } as const;
   const { shown, ledger, discards } = move(cluster, "dynamodb-global-tables", put);
   const other = shown === "mumbai" ? "pune" : "mumbai";
@@ -53,7 +53,7 @@ test("[E57] what stood side by side in a quorum is kept once too, and the other 
 
 describe.each(["postgres-async", "etcd-raft", "cassandra-one"])("a change to %s", (to) => {
   test.each(["siblings", "siblings-vv", "revision-tree"] as const)(
-    "[E57] keeps one of the values that stood side by side under %s, and lists the other as discarded",
+    "[E57] keeps one sibling from %s and reports the other as discarded",
     (merge) => {
       const { shown, ledger, discards } = move({ mode: "active-active", merge }, to, put);
       const other = shown === "mumbai" ? "pune" : "mumbai";
@@ -63,14 +63,14 @@ describe.each(["postgres-async", "etcd-raft", "cassandra-one"])("a change to %s"
     },
   );
 
-  test("[E57] goes on with what the rule had merged, though the new mode names another", () => {
+  test("[E57] carries over the merged value although the new mode has another rule", () => {
     const increment = (at: string) => ({ f: "increment", key: "seat", by: at === "pune" ? 2 : 3 });
     const { shown, ledger, discards } = move({ mode: "active-active", merge: "crdt" }, to, increment);
     expect({ shown, discards }).toEqual({ shown: 5, discards: [] });
     expect(ledger).toMatchObject({ merged: 1, surviving: 1 });
   });
 
-  test("[E57] goes on with what the application's rules had made of two values", () => {
+  test("[E57] carries over the value merged by the application's rules", () => {
     const cluster: ScenarioInput["cluster"] = {
       mode: "active-active",
       merge: "app",

@@ -19,7 +19,7 @@ test.each([
   [3, 12],
   [4, 20],
 ])(
-  "with seed %i and %i students last write wins loses what nobody took out, and neither the CRDT nor a merge that knows the past does",
+  "seed %i, %i students: last-write-wins loses items, but the CRDT and a three-way merge do not",
   (seed, students) => {
     const lesson = actsToTake().find(({ acts: some }) => some.some(({ runs }) => runs !== undefined));
     const index = lesson?.acts.findIndex(({ runs }) => runs !== undefined) ?? -1;
@@ -33,14 +33,14 @@ test.each([
   },
 );
 
-test.each(acts)("%s: a class of bots sees what the act promises", (_, lesson, index, act) => {
+test.each(acts)("%s: a class of bots meets the act's expectations", (_, lesson, index, act) => {
   const played = playAct(lesson, index, { seed: 7, students: 5, isBrief: true });
   if (!played.ok) throw new Error(played.error);
   const { report } = played.value;
   expect(report.expect.filter(({ ok }) => !ok)).toEqual([]);
   if (act.predict !== null) expect(promisedAnswers(act)).toEqual([report.result.truth]);
   expect(report.ledger.unaccounted).toBe(0);
-  // What a textbook says, and this act is the best place to measure.
+  // The textbook claims that this act is meant to measure.
   const claimed = claims.filter(({ acts: [best] }) => best === act.id);
   expect(claimed.filter(({ measured }) => measured(report.result) === null)).toEqual([]);
 });

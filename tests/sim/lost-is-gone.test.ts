@@ -7,8 +7,8 @@ import { swarmScenario } from "../../lib/tools/swarm/swarm";
 import { expectToldLive } from "./judge-live";
 
 /**
- * The report's count of lost writes, held against the data and not against another reading of the trace. With an odd
- * seed everybody votes, with an even one everybody adds things of their own to one set.
+ * Checks the reported lost writes against the final data, independently of the trace. Odd seeds increment a counter;
+ * even seeds add unique elements to a set.
  */
 function expectLostIsGone(preset: string, seed: number): void {
   const faults = [...network, ...machines];
@@ -35,19 +35,19 @@ function expectLostIsGone(preset: string, seed: number): void {
 }
 
 test.each([
-  ["a copy drops what the old leader brings back", "keepalived-pair", 1052],
+  ["a replica discards writes that the old primary restores", "keepalived-pair", 1052],
   ["two cities claim one epoch", "keepalived-pair", 1156],
-  ["a reign begins that the coordinator does not hear of", "keepalived-pair", 928],
-  ["one coordinator reads nothing for two votes at once", "cassandra-local-quorum", 7],
-  ["a vote loses where it was made, and lives on elsewhere", "cassandra-one", 55],
-  ["the first of two at once never leaves its coordinator", "cassandra-one", 1012],
-  ["two counts stand side by side, and the older is the greater", "riak", 17],
+  ["an epoch starts without the coordinator's knowledge", "keepalived-pair", 928],
+  ["one coordinator reads an empty key for two concurrent votes", "cassandra-local-quorum", 7],
+  ["a vote loses at its own site but survives elsewhere", "cassandra-one", 55],
+  ["the first of two concurrent writes is never replicated", "cassandra-one", 1012],
+  ["the older of two sibling counters is greater", "riak", 17],
   ["a slow clock puts a vote below the count that it replaced", "riak", 1431],
-])("as many are called lost as are gone where %s (%s, seed %i)", (_, preset, seed) => {
+])("the lost count matches the data when %s (%s, seed %i)", (_, preset, seed) => {
   expectLostIsGone(preset, seed);
 });
 
-test("two equal votes that CouchDB takes for one revision are one lost, on the wall as in the report", () => {
+test("two votes that CouchDB collapses into one revision count as one loss, live and in the report", () => {
   const vote = { do: "op", op: { f: "increment", key: "k", by: 1 } } as const;
   const timeline = [
     { atMs: 1000, do: "cut", from: "london", to: "mumbai" } as const,
@@ -70,7 +70,7 @@ test("two equal votes that CouchDB takes for one revision are one lost, on the w
 });
 
 test.each(["crdt", "siblings", "app", "revision-tree", "lww"] as const)(
-  "every vote that was on a burnt disk alone is lost, not the last one only (%s)",
+  "a lost disk loses all its unreplicated votes, not only the last (%s)",
   (merge) => {
     const vote = { do: "op", session: "p", site: "pune", op: { f: "increment", key: "k", by: 1 } } as const;
     const timeline = [
@@ -93,7 +93,7 @@ test.each([
   { from: "redis-active-active", to: "cosmosdb-session", total: 2 },
   { from: "cosmosdb-session", to: "redis-active-active", total: 1 },
 ])(
-  "two votes at once are judged by $from, under which they met, after a change to $to",
+  "concurrent votes made under $from are still judged by it after a switch to $to",
   ({ from, to, total }) => {
     const sites = ["mumbai", "london"];
     const op = { f: "increment", key: "k", by: 1 } as const;

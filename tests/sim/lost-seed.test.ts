@@ -23,7 +23,7 @@ function sayOf({ view, sites: beliefs }: CoordinatorSnapshot): string | null {
   });
 }
 
-/** Mumbai seeds another system behind a cut, so that nobody has its copy when the accident comes. */
+/** Mumbai seeds a new generation while partitioned, so no site has synced when the fault occurs. */
 function switched(from: string, to: string, accident: Timeline, { isEmptied = false } = {}) {
   const put = (atMs: number, key: string) =>
     ({ atMs, do: "op", session: key, site: "route", op: { f: "put", key, value: 1 } }) as const;
@@ -47,13 +47,13 @@ function switched(from: string, to: string, accident: Timeline, { isEmptied = fa
   return { said, held: [...held].sort(), lost: report.metrics.lostWrites };
 }
 
-test("[C69] a log that nobody has written to since the last change holds data all the same", () => {
+test("[C69] a log with no writes since the last switch still counts as holding data", () => {
   const earlier: Timeline = [{ atMs: 2_500, do: "configure", cluster: { preset: "postgres-async" } }];
   const { held, lost } = switched("yjs", "cassandra-one", [...earlier, ...burn("mumbai")]);
   expect({ held, lost }).toEqual({ held: ["after", "before"], lost: 0 });
 });
 
-test("[C69] a former spare, which has let go of its data, seeds nobody with nothing", () => {
+test("[C69] a former spare that has dropped its data is not chosen as seed", () => {
   const accident: Timeline = [
     { atMs: 8_000, do: "crash", site: "mumbai", disk: "lost" },
     { atMs: 9_500, do: "configure", cluster: { preset: "postgres-async" } },
@@ -72,13 +72,13 @@ describe.each([
   ["cassandra-one", "galera"],
   ["postgres-async", "cassandra-one"],
 ])("[C62] from %s to %s", (from, to) => {
-  test("nothing is said of a seed that is well", () => {
+  test("shows no hint for a healthy seed", () => {
     const { said, held } = switched(from, to, []);
     expect(new Set(said.values())).toEqual(new Set([null]));
     expect(held).toEqual(["after", "before"]);
   });
 
-  test("a seed that is gone is named, and bringing it back loses nothing", () => {
+  test("names a crashed seed, and loses nothing once it restarts", () => {
     const { said, held } = switched(from, to, [
       { atMs: 8_000, do: "crash", site: "mumbai" },
       { atMs: helpMs, do: "restart", site: "mumbai" },
@@ -88,18 +88,18 @@ describe.each([
     expect(held).toEqual(["after", "before"]);
   });
 
-  test("[C69] a seed that comes back without its disk is replaced, and the others' data goes on", () => {
+  test("[C69] replaces a seed that lost its disk, preserving the other sites' data", () => {
     const { said, held, lost } = switched(from, to, burn("mumbai"));
     expect(said.get(lookMs)).toBeNull();
     expect({ held, lost }).toEqual({ held: ["after", "before"], lost: 0 });
   });
 
-  test("[C69] nobody replaces it while a site that may have its copy is not heard", () => {
+  test("[C69] does not replace the seed while a site that may have synced is unreachable", () => {
     const { said } = switched(from, to, [...burn("mumbai"), { atMs: 8_500, do: "crash", site: "london" }]);
     expect(said.get(lookMs)).toMatch(/from Mumbai, which has lost its data/);
   });
 
-  test("where no disk is left that is said, and the emptied pod takes writes", () => {
+  test("reports that every disk is lost, and accepts writes after a reset", () => {
     const { said, held } = switched(from, to, sites.flatMap(burn), { isEmptied: true });
     expect(said.get(lookMs)).toMatch(
       /from Mumbai, which has lost its data\. Restart the missing sites, or reset the lab/,

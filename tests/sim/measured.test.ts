@@ -9,17 +9,14 @@ import { openCommandLine } from "./command-line";
 
 const conformance = await openCommandLine("lib/tools/conformance-cli.ts");
 
-describe.each(measuredSystems)(
-  "$preset does what $versions did, but for the differences on record",
-  (system) => {
-    const runs = system.runs.map((run) => ({ ...run, name: run.setting?.name ?? "as it comes" }));
-    test.each(runs)("$fault for $timeouts timeouts, $name", (run) => {
-      const { inLab, unexplained } = conformanceOf(system, run);
-      // A difference that was mended must leave the data, and a new one be mended or explained there.
-      expect(unexplained, JSON.stringify(inLab)).toEqual([]);
-    });
-  },
-);
+describe.each(measuredSystems)("$preset matches $versions, apart from the recorded differences", (system) => {
+  const runs = system.runs.map((run) => ({ ...run, name: run.setting?.name ?? "as it comes" }));
+  test.each(runs)("$fault for $timeouts timeouts, $name", (run) => {
+    const { inLab, unexplained } = conformanceOf(system, run);
+    // Remove a fixed difference from the data. Fix a new one, or explain it there.
+    expect(unexplained, JSON.stringify(inLab)).toEqual([]);
+  });
+});
 
 test("every run that is planned has been measured", () => {
   const titles = (systems: readonly { preset: string; runs: readonly PlannedRun[] }[]) =>
@@ -30,42 +27,42 @@ test("every run that is planned has been measured", () => {
 describe("npm run conformance", () => {
   afterAll(conformance.close);
 
-  test("prints what the real system and its miniature did, side by side", async () => {
+  test("prints the real and simulated results side by side", async () => {
     const { status, stdout } = await conformance.run("--recorded", "etcd-raft", "--fault", "isolate");
     expect(stdout).toContain("matches: isolate for 4 timeouts");
     expect(stdout).toMatch(/^1 runs: 1 matching the real system, 0 with unexplained differences\.$/m);
     expect(status).toBe(0);
   });
 
-  test("names what it was given where it knows no such system", async () => {
+  test("rejects an unknown system by name", async () => {
     const { status, stderr } = await conformance.run("oracle");
     expect(stderr).toContain("found oracle, expected one or more of postgres-async, postgres-sync");
     expect(status).toBe(2);
   });
 });
 
-describe("where a real system cannot be started, its tool says what is missing", () => {
+describe("reports missing prerequisites for running a real system", () => {
   const patroni = { packages: ["postgresql", "patroni"] } as const;
 
-  test("the right to have networks", () => {
+  test("permission to create network namespaces", () => {
     expect(hindrance(patroni, { hasNetworks: false, versionOf: () => "1" })).toContain(
       "sudo npm run conformance",
     );
   });
 
-  test("packages, with the command that installs them and stops what they start", () => {
+  test("packages, with a command that installs them and disables their services", () => {
     const versionOf = (name: string) => (name === "postgresql" ? "15" : null);
     expect(hindrance(patroni, { hasNetworks: true, versionOf })).toBe(
       "Required packages are missing: apt-get install --no-install-recommends util-linux iproute2 socat patroni && systemctl disable --now patroni",
     );
   });
 
-  test("nothing where all is there", () => {
+  test("nothing if all are present", () => {
     expect(hindrance(patroni, { hasNetworks: true, versionOf: () => "1" })).toBe(null);
   });
 });
 
-test("what a killed run left behind is known by the process that is no more", () => {
+test("identifies leftovers of a killed run by their dead process id", () => {
   const names = ["faultline-real-12-Ab3", "faultline-real-13-Xy9", "faultline-command-12-Ab3", "12"];
   expect(leftBehind(names, (pid) => pid === 13)).toEqual(["faultline-real-12-Ab3"]);
 });

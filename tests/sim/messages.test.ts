@@ -20,7 +20,7 @@ function schemaOf(from: NodeId, to: NodeId): z.ZodMiniType | null {
   return to === "coordinator" ? siteToCoordinatorSchema : siteMessageSchema;
 }
 
-/** A live tab refuses what its schema refuses, and drops members that the schema does not name. */
+/** A live tab rejects messages that fail the schema, and strips unknown fields. */
 test.each(clusters)("everything that %o sends passes the wire's schemas unchanged", (cluster) => {
   let checked = 0;
   for (const seed of [1, 2, 3, 4]) {

@@ -18,12 +18,12 @@ function rowOf({ row }: Mutant): PromiseRow {
   );
 }
 
-/** What the row promises; a bug may also break what another row promises of the same kind of cluster. */
+/** The row's guarantees plus the mutant's target, which may belong to another row of the same mode. */
 function promised(mutant: Mutant): readonly Property[] {
   return [...new Set([...rowOf(mutant).holds, mutant.breaks])];
 }
 
-/** The properties that a seed of the mutant's row finds broken, with its bug or without. */
+/** The properties violated in one seed, with or without the bug. */
 function broken(mutant: Mutant, seed: number, isPlanted: boolean): readonly Property[] {
   const row = rowOf(mutant);
   const swarm = violableSwarm(row, mutant);
@@ -32,7 +32,7 @@ function broken(mutant: Mutant, seed: number, isPlanted: boolean): readonly Prop
 }
 
 describe.each(mutants)("[$rule] $row: $bug", (mutant: Mutant) => {
-  test("is found to break what it breaks within the seeds that every change is held against", () => {
+  test("is caught within the row's standard seeds", () => {
     const { breaks, drags = [] } = mutant;
     const { seeds } = rowOf(mutant);
     const found = Array.from({ length: seeds }, (_, i) => i + 1).find((seed) =>
@@ -40,14 +40,14 @@ describe.each(mutants)("[$rule] $row: $bug", (mutant: Mutant) => {
     );
     expect(found, `no seed up to ${seeds} shows it`).toBeDefined();
     const seed = must(found, "just found");
-    // A rule of the machines may stop a faulty site besides.
+    // A runtime invariant may also stop the faulty site.
     const dragged: readonly Property[] = [breaks, "rules", ...drags];
     expect(broken(mutant, seed, true).filter((each) => !dragged.includes(each))).toEqual([]);
     expect(broken(mutant, seed, false)).toEqual([]);
   });
 });
 
-test("every promise of every row has a planted bug that breaks it", () => {
+test("every guarantee has a mutant that violates it", () => {
   const all = new Set(promiseRows.flatMap(({ holds }) => holds));
   const planted = new Set(mutants.map(({ breaks }) => breaks));
   expect([...all].filter((property) => !planted.has(property))).toEqual([]);

@@ -16,7 +16,7 @@ function reportOf(scenario: ScenarioInput): Report {
   return report;
 }
 
-test("an old primary whose question never arrived is rewound all the same (swarm, async, seed 8)", () => {
+test("an old primary is rewound even if its rejoin request is lost (swarm, async, seed 8)", () => {
   const { final, ledger } = reportOf({
     name: "one-way return",
     durationMs: 15_000,
@@ -37,7 +37,7 @@ test("an old primary whose question never arrived is rewound all the same (swarm
   expect(ledger.erased).toBeGreaterThan(0);
 });
 
-test("an answer given twice is not a second acknowledgement (swarm, async, seed 150)", () => {
+test("a duplicated reply is not a second acknowledgement (swarm, async, seed 150)", () => {
   const { metrics } = reportOf({
     name: "slow answers",
     durationMs: 20_000,
@@ -72,7 +72,7 @@ test("a deletion that outlived its successor is not lost (swarm, sync, seed 222)
   expect(ledger).toMatchObject({ ackedWrites: 3, surviving: 1, overwrittenKnowingly: 1, erased: 1 });
 });
 
-test("a counter's increments stand or fall with the one that carries them", () => {
+test("increments survive or are lost with the total that contains them", () => {
   const add = (atMs: number, site: string, n: number) =>
     ({ atMs, do: "op", session: `${site}-${n}`, site, op: { f: "increment", key: "n", by: 1 } }) as const;
   const { ledger, final } = reportOf({
@@ -91,7 +91,7 @@ test("a counter's increments stand or fall with the one that carries them", () =
   expect(ledger).toMatchObject({ ackedWrites: 5, surviving: 2, silentlyLost: 3 });
 });
 
-test("in one-way silence a client inside gets no answer, and says it does not know", () => {
+test("a one-way cut makes a forwarded write time out with an unknown outcome", () => {
   const { ops } = reportOf({
     name: "no way back",
     durationMs: 10_000,
@@ -106,7 +106,7 @@ test("in one-way silence a client inside gets no answer, and says it does not kn
   expect(ops).toMatchObject([{ status: "unknown", error: "TIMEOUT", callMs: 1100, retMs: 3100 }]);
 });
 
-test("[E73] a replica's clients wait for the next primary and are answered by it, each write once", () => {
+test("[E73] forwarded writes wait for the next primary and execute once", () => {
   const plan = planOf({
     name: "asked again",
     durationMs: 12_000,
@@ -132,7 +132,7 @@ test("[E73] a replica's clients wait for the next primary and are answered by it
 test.each([
   ["until one of them leads (swarm, mysql-group-replication, seed 10052)", 10],
   ["until it shows what it inherited (swarm, consensus, a core healed, seeds 594 and 852)", 400],
-])("sites that all restarted are not at rest %s", (_, delayMs) => {
+])("a fully restarted cluster is not settled %s", (_, delayMs) => {
   const all = ["mumbai", "pune", "frankfurt"];
   const { ledger, final } = reportOf({
     name: "three restarts",
@@ -150,7 +150,7 @@ test.each([
   expect(Object.values(final).map(({ keys }) => keys)).toEqual(all.map(() => ({ x: 1 })));
 });
 
-test("a session that read a value elsewhere overwrites it knowingly, where its site has not heard of it (swarm, siblings, seed 20039)", () => {
+test("a session knowingly overwrites a value that it read at another site (swarm, siblings, seed 20039)", () => {
   const write = (site: string, value: string) =>
     ({ do: "op", session: "a", site, op: { f: "put", key: "y", value } }) as const;
   const read = { do: "op", session: "a", site: "mumbai", op: { f: "get", key: "y" } } as const;
@@ -170,7 +170,7 @@ test("a session that read a value elsewhere overwrites it knowingly, where its s
   expect(ledger).toMatchObject({ ackedWrites: 2, surviving: 1, overwrittenKnowingly: 1, silentlyLost: 0 });
 });
 
-test("an erasure that leaves nothing has lost nothing beside a text it had not read (swarm, quorum siblings, seed 851)", () => {
+test("an erase concurrent with unread text is not lost (swarm, quorum siblings, seed 851)", () => {
   const edit = (op: object) => ({ atMs: 1000, do: "op", session: "s1", site: "pune", op }) as const;
   const { ledger, metrics } = reportOf({
     name: "nothing to erase",
@@ -186,7 +186,7 @@ test("an erasure that leaves nothing has lost nothing beside a text it had not r
   expect(metrics.lostWrites).toBe(0);
 });
 
-test("what a crash took back before it was on the disk is nobody's data (swarm, deletions, seed 409)", () => {
+test("a write lost in a crash before it was durable does not affect convergence (swarm, deletions, seed 409)", () => {
   const scenario: ScenarioInput = {
     name: "taken back",
     durationMs: 3000,
@@ -202,7 +202,7 @@ test("what a crash took back before it was on the disk is nobody's data (swarm, 
   expect(judgeScenario(scenario, ["strong-convergence"]).violations).toEqual([]);
 });
 
-test("[M14] nobody hears of a write that a crash can still take back (swarm, active-active, seed 9496)", () => {
+test("[M14] a write is not replicated until it is durable (swarm, active-active, seed 9496)", () => {
   const patch = (atMs: number, value: string) =>
     ({
       ...({ atMs, do: "op", session: "s0", site: "mumbai" } as const),
@@ -226,7 +226,7 @@ test("[M14] nobody hears of a write that a crash can still take back (swarm, act
   expect(reportOf(scenario).final.pune?.keys).toEqual({ record: { field: "kept" } });
 });
 
-test("[M19] an edit made where Yjs still waits for an earlier one is merged alike everywhere (swarm, active-active, seed 6083)", () => {
+test("[M19] an edit made while Yjs awaits an earlier update converges (swarm, active-active, seed 6083)", () => {
   const edit = (atMs: number, session: string, site: string, op: object) =>
     ({ atMs, do: "op", session, site, op }) as NonNullable<ScenarioInput["timeline"]>[number];
   const scenario: ScenarioInput = {
@@ -247,7 +247,7 @@ test("[M19] an edit made where Yjs still waits for an earlier one is merged alik
   expect(judgeScenario(scenario, ["strong-convergence", "settles"]).violations).toEqual([]);
 });
 
-test("a pod is not at rest while an owner lacks a value beside the newest (swarm, quorum siblings, seed 70808)", () => {
+test("a pod is not settled while an owner lacks a sibling (swarm, quorum siblings, seed 70808)", () => {
   for (const { name, swarm, holds } of promiseRows)
     if (name === "quorum siblings") expect(judgeSeed(swarm, 70808, holds).violations).toEqual([]);
 });
@@ -266,12 +266,12 @@ test.each([36, 49, 106])(
 );
 
 test.each([
-  // Its successor's log ends where the lost writes began, and it leads again with that log.
+  // Its successor's log ends where the lost writes began, and it becomes primary again with that log.
   { preset: "keepalived-pair", seed: 4, crashes: [4028], backMs: 1500, lost: 4 },
-  // It leads by its own configuration in an epoch that is over, saves, and crashes again.
+  // It resumes as primary of an obsolete epoch, acknowledges writes and crashes again.
   { preset: "redis-sentinel", seed: 1, crashes: [4007, 10_507], backMs: 6000, lost: 9 },
 ])(
-  "what a leader had answered and not yet written is lost, though it leads again: report and “What if?” say so ($preset, ack off, seed $seed)",
+  "the report and “What if?” count unflushed writes as lost even if the primary returns ($preset, ack off, seed $seed)",
   ({ preset, seed, crashes, backMs, lost }) => {
     const sites = ["frankfurt", "montreal", "lagos"].slice(0, preset === "keepalived-pair" ? 2 : 3);
     const scenario = {
@@ -292,7 +292,7 @@ test.each([
   },
 );
 
-test("an edit made where an earlier one had not come ends alike everywhere (swarm, crdt, a core healed, seed 700227)", () => {
+test("an edit made while an earlier one is missing converges (swarm, crdt, a core healed, seed 700227)", () => {
   const erase = { f: "erase", key: "text", at: 0, length: 1 } as const;
   const { final } = reportOf({
     ...{ name: "a gap", durationMs: 4253, sites: ["pune", "frankfurt", "london"] },
@@ -316,7 +316,7 @@ test("an edit made where an earlier one had not come ends alike everywhere (swar
   expect(Object.values(final).map(({ keys }) => keys.text)).toEqual(["cd", "cd", "cd"]);
 });
 
-test("a certifying city that is behind when another comes to lead has lost nothing (swarm, certify, seed 700247)", () => {
+test("a certifying site that lags during a leader change loses nothing (swarm, certify, seed 700247)", () => {
   const vote = {
     atMs: 1000,
     do: "op",

@@ -10,7 +10,7 @@ import { rowOf } from "../../lib/tools/solo/what-if";
 const cities = ["frankfurt", "montreal", "lagos", "mumbai", "tokyo"] as const;
 const [frankfurt, , , , tokyo] = cities as readonly string[] as readonly SiteId[];
 
-/** A long cut, so that whole messages full of writes are caught up on, and a disk that has to be filled again. */
+/** A long partition that fills whole catch-up messages, and a lost disk that forces a full sync. */
 const votes: Script = {
   ...{ name: "Votes", seed: 7, durationMs: 30_000, sites: [...cities], network: { delayMs: "geographic" } },
   traffic: cities.map((site, i) => ({
@@ -38,14 +38,14 @@ const manyWriters = presets
     return mode === "active-active" && merge !== "certify";
   });
 
-test.each(manyWriters)("%s comes to the same where its sites keep no merge rule but their own", (name) => {
+test.each(manyWriters)("%s gives the same result when sites maintain only the active merge rule", (name) => {
   const plan = planUnder(name);
   const machines = machinesFor(plan);
   expect(machines).not.toBe(sound);
   expect(rowOf(plan, name, machines)).toEqual(rowOf(plan, name, sound));
 });
 
-test("where somebody deletes, or chance has a say, every rule is kept", () => {
+test("all rules are maintained if the run has deletes or network randomness", () => {
   const deleting = votes.traffic?.map((each) => ({ ...each, mix: { put: 1, delete: 1 } })) ?? [];
   expect(machinesFor(planUnder("couchdb", { ...votes, traffic: deleting }))).toBe(sound);
   expect(machinesFor(planUnder("couchdb", { ...votes, network: { jitterMs: 5 } }))).toBe(sound);

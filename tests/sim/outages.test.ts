@@ -6,7 +6,7 @@ import { runPlan } from "../../lib/sim/run";
 
 const seeds = Array.from({ length: 100 }, (_, i) => i + 1);
 
-/** What a run comes to with a seed: which of its promises it broke, and what is said of it. */
+/** Runs only the checks that the scenario's expectations need. */
 function played(scenario: Outage["incident"], seed: number) {
   const plan = planOf({ ...scenario, seed });
   if (!plan.ok) throw new Error(`${scenario.name}: ${plan.error.path}: ${plan.error.expected}`);
@@ -15,7 +15,7 @@ function played(scenario: Outage["incident"], seed: number) {
 }
 
 test.each(outages.map((outage) => [outage.id, outage] as const))(
-  "%s: the accident does what it promises, and the cure prevents it, with 100 seeds",
+  "%s: the incident reproduces and the fix prevents it, with 100 seeds",
   (_, { incident, cure, measured }) => {
     for (const seed of seeds) {
       const [report, cured] = [played(incident, seed), played(cure.scenario, seed)];
@@ -27,7 +27,7 @@ test.each(outages.map((outage) => [outage.id, outage] as const))(
         ).toEqual([]);
         expect(ledger.unaccounted).toBe(0);
       }
-      // What is told of both must tell them apart.
+      // The summaries of the two runs must differ.
       expect(measured(cured), `seed ${seed}`).not.toBe(measured(report));
     }
   },

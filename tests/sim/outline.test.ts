@@ -14,7 +14,7 @@ function planFor(row: (typeof promiseRows)[number], seed: number) {
   return plan.value;
 }
 
-/** Makes every later change of a message throw, whoever makes it. */
+/** Deep-freezes a message so that any later mutation throws. */
 function freeze(value: unknown): void {
   if (typeof value !== "object" || value === null || Object.isFrozen(value)) return;
   Object.freeze(value);
@@ -22,20 +22,20 @@ function freeze(value: unknown): void {
 }
 
 test.each(promiseRows)(
-  "$name: a run is the same whether its messages travel as objects or as text, whatever ran before, and counted live",
+  "$name: results do not depend on message encoding, trace detail, earlier runs or live counting",
   (row) => {
     for (const seed of seeds) {
       const plan = planFor(row, seed);
       const { report, events, isSettled } = runPlan(plan, { checks });
       expect(countedLive(plan.sites, events)).toEqual(countedInReport(report));
-      // An outline leaves out what no report needs; here whoever changes a message that was sent throws besides.
+      // An outline trace omits events that reports do not need. Freezing also catches mutation of sent messages.
       const inspect = (_from: unknown, _to: unknown, message: unknown) => freeze(message);
       const outline = runPlan(plan, { detail: "outline", checks, inspect });
       const { messages, bytes } = report.metrics;
       const metrics = { ...outline.report.metrics, messages, bytes };
       expect({ ...outline.report, metrics, digest: report.digest }).toEqual(report);
       expect(outline.isSettled).toBe(isSettled);
-      // The second whole run of the seed in this process: what is left of the others must not show in it either.
+      // A second full run in this process also detects state leaking between runs.
       expect(runPlan(plan, { frames: "encoded", checks: [] }).report.digest).toBe(report.digest);
     }
   },

@@ -5,7 +5,9 @@ import type { SiteId } from "../../lib/protocol/ids";
 import type { PodPicture } from "../../lib/protocol/lab/picture";
 import { playAct } from "../../lib/tools/lesson/play";
 
-/** Every write that a student began in a cut: whether the phone said that it could be saved, and whether it was. */
+/**
+ * For each student write in a partition: whether the phone showed it as possible (`told`) and it succeeded (`came`).
+ */
 function toldAndCame(lessonId: string, actId: string, students: number) {
   const lesson = actsToTake().find(({ id }) => id === lessonId);
   const index = lesson?.acts.findIndex(({ id }) => id === actId) ?? -1;
@@ -19,7 +21,7 @@ function toldAndCame(lessonId: string, actId: string, students: number) {
     const city = call.session.slice(0, -2) as SiteId;
     const pod = pictures.findLast(({ nowMs }) => nowMs <= call.atMs) ?? null;
     const cut = cutOf(standingOf(pod, city, false));
-    // The leader's crash takes the last answers with it.
+    // Skip the last writes, whose replies are lost when the primary crashes.
     const lasts = pictures.some(({ nowMs, sides }) => nowMs > call.atMs + 500 && sides.length > 0);
     if (cut === null || !lasts) return [];
     const came = events.some((end) => end.kind === "ok" && end.id === call.id && end.atMs < call.atMs + 500);
@@ -28,7 +30,7 @@ function toldAndCame(lessonId: string, actId: string, students: number) {
 }
 
 test.each([3, 12])(
-  "while the leader of %i cities is cut off, a phone says that it can write where it can, and only there",
+  "with %i cities and a partitioned primary, each phone correctly shows whether it can write",
   (students) => {
     const writes = toldAndCame("taster", "leader-dies", students);
     expect(new Set(writes.map(({ came }) => came))).toEqual(new Set([true, false]));

@@ -9,12 +9,12 @@ const get: Operation = { f: "get", key: "x" };
 const del: Operation = { f: "delete", key: "x" };
 
 /**
- * What two databases of PouchDB 9.0.0, which replicates as CouchDB does, came to on 2026-12-22. Both have one
- * revision of x, are cut apart at 2 s and replicate again at 6 s. `refused` is a 409: Document update conflict.
+ * Results recorded on 2026-12-22 from two PouchDB 9.0.0 databases, which use CouchDB's replication. They share one
+ * revision of x and are partitioned from 2 s to 6 s. `refused` counts 409 Document update conflict errors.
  */
 const recorded: readonly { what: string; steps: readonly Step[]; shows: string; refused: number }[] = [
   {
-    what: "the branch of more edits stays, though the other is later",
+    what: "the longer branch beats a later one",
     steps: [
       [3000, "mumbai", put("first edit")],
       [3100, "mumbai", put("second edit")],
@@ -24,7 +24,7 @@ const recorded: readonly { what: string; steps: readonly Step[]; shows: string; 
     refused: 0,
   },
   {
-    what: "who names an old revision is refused at once",
+    what: "a write based on an outdated revision is rejected",
     steps: [
       [3000, "mumbai", put("edit")],
       [3500, "late-reader", put("upon what was")],
@@ -56,7 +56,7 @@ const recorded: readonly { what: string; steps: readonly Step[]; shows: string; 
 ];
 
 test.each(recorded.map((each) => [each.what, each] as const))(
-  "in PouchDB as here %s",
+  "matches PouchDB: %s",
   (_, { steps, shows, refused }) => {
     const opening: readonly Step[] = [
       [1000, "mumbai", put("the first of all")],

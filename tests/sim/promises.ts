@@ -6,15 +6,15 @@ import { promiseRows } from "../../lib/tools/promises";
 import { judgeSeed, violableSwarm } from "../../lib/tools/soak";
 import { expectToldLive } from "./judge-live";
 
-/** `npm test` looks at the first few seeds only, and not for what a kind of cluster does not promise. */
+/** `npm test` runs only the first few seeds, and skips the search for expected violations. */
 const few = process.env.FAULTLINE_SEEDS === undefined ? null : Number(process.env.FAULTLINE_SEEDS);
 
-/** Holds the rows of some modes of the table; each part is a file of its own, so that two cores share them. */
+/** Tests the guarantee rows of the given modes. Called from several files, to run in parallel. */
 export function testPromises(...modes: readonly ClusterMode[]): void {
   const rows = promiseRows.filter((row) => modes.includes(modeOf(row)));
   describe.each(rows)("$name", (row: PromiseRow) => {
     const seeds = few ?? row.seeds;
-    test(`what it promises holds in ${seeds} seeds`, () => {
+    test(`its guarantees hold in ${seeds} seeds`, () => {
       const broken: (Violation & { readonly seed: number })[] = [];
       for (let seed = 1; seed <= seeds; seed += 1) {
         const { violations, run } = judgeSeed(row.swarm, seed, row.holds);
@@ -24,16 +24,19 @@ export function testPromises(...modes: readonly ClusterMode[]): void {
       expect(broken).toEqual([]);
     });
 
-    test.each(few === null ? row.violable : [])("a swarm finds $property broken", (violable: Violable) => {
-      const swarm = violableSwarm(row, violable);
-      const isFound = (seed: number) => {
-        const { violations, run } = judgeSeed(swarm, seed, [violable.property]);
-        expectToldLive(run, seed);
-        return violations.length > 0;
-      };
-      const found = Array.from({ length: violable.within }, (_, i) => i + 1).find(isFound);
-      expect(found, `no seed up to ${violable.within} shows it`).toBeDefined();
-    });
+    test.each(few === null ? row.violable : [])(
+      "a swarm finds a violation of $property",
+      (violable: Violable) => {
+        const swarm = violableSwarm(row, violable);
+        const isFound = (seed: number) => {
+          const { violations, run } = judgeSeed(swarm, seed, [violable.property]);
+          expectToldLive(run, seed);
+          return violations.length > 0;
+        };
+        const found = Array.from({ length: violable.within }, (_, i) => i + 1).find(isFound);
+        expect(found, `no seed up to ${violable.within} shows it`).toBeDefined();
+      },
+    );
   });
 }
 

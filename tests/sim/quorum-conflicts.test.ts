@@ -45,20 +45,20 @@ function classOf(
 
 const conflictsIn = ({ report }: Run) => report.metrics.silentConflicts;
 
-test.each(seeds)("students who take turns meet no conflict, whoever has the copies (seed %i)", (seed) => {
+test.each(seeds)("sequential writes never conflict, wherever the replicas are (seed %i)", (seed) => {
   const run = classOf(threeCopies, seed, {});
   expect(run.report.ledger).toMatchObject({ ackedWrites: 30, silentlyLost: 0, erased: 0 });
   expect(conflictsIn(run)).toBe(0);
 });
 
-test.each(seeds)("of two who write at once one is overwritten unseen (seed %i)", (seed) => {
+test.each(seeds)("one of two concurrent writes is silently overwritten (seed %i)", (seed) => {
   const run = classOf(threeCopies, seed, { atOnce: 2 });
   expect(run.report.ledger.ackedWrites).toBe(60);
   expect(conflictsIn(run)).toBe(30);
 });
 
 test.each(seeds)(
-  "E166: over real distances whoever is overwritten unseen wrote while another write was on its way (seed %i)",
+  "E166: with geographic delays, every silently overwritten write overlapped another (seed %i)",
   (seed) => {
     const traffic = sites.map((site, i) => ({
       ...{ session: `${site}.1`, site, keys: ["a", "b", "c"], mix: { put: 1 } },
@@ -83,7 +83,7 @@ test.each(seeds)(
   },
 );
 
-test("a later write that every copy takes for an old one is seen to be lost, though all took turns", () => {
+test("detects a sequential write lost because replicas backdate it", () => {
   const ages = misreading("quorum-write", (message) => ({
     ...message,
     versions: message.versions.map((version) =>
@@ -96,21 +96,18 @@ test("a later write that every copy takes for an old one is seen to be lost, tho
   expect(conflictsIn(run)).toBeLessThanOrEqual(byLima.length);
 });
 
-test("a write that lost to a clock ahead of its own is a conflict, however late it came", () => {
+test("a later write that loses to a fast clock counts as a conflict", () => {
   const run = classOf(threeCopies, 1, { skewMs: 2000 });
   expect(conflictsIn(run)).toBeGreaterThan(0);
 });
 
-test.each(seeds)(
-  "what both sides of a cut saved is in conflict, as where everybody has a copy (seed %i)",
-  (seed) => {
-    const everybody: ClusterPatch = { mode: "quorum", quorum: { n: 6, r: 1, w: 1 } };
-    // Of each key the side that wrote last keeps its last write, and the other side loses its own.
-    expect(conflictsIn(classOf(everybody, seed, { isCut: true }))).toBe(3);
-  },
-);
+test.each(seeds)("fully replicated writes on both sides of a partition conflict (seed %i)", (seed) => {
+  const everybody: ClusterPatch = { mode: "quorum", quorum: { n: 6, r: 1, w: 1 } };
+  // For each key, the side that wrote last wins and the other loses its last write.
+  expect(conflictsIn(classOf(everybody, seed, { isCut: true }))).toBe(3);
+});
 
-test("the order in which sites tell of it makes no difference to a verdict", () => {
+test("the conflict count does not depend on the order in which sites report", () => {
   const { events, report } = classOf(threeCopies, 2, { atOnce: 2 });
   for (const last of sites) {
     const judge = createJudge();
@@ -123,7 +120,7 @@ test("the order in which sites tell of it makes no difference to a verdict", () 
   }
 });
 
-test("of two increments that one site works on at once the earlier is lost, and counted", () => {
+test("counts the earlier of two concurrent increments at one coordinator as lost", () => {
   const count = (atMs: number, session: string) =>
     ({ atMs, do: "op", session, site: "mumbai", op: { f: "increment", key: "votes", by: 1 } }) as const;
   const plan = planOf({

@@ -9,7 +9,7 @@ const [cutMs, healMs, endMs] = [4_000, 12_000, 18_000];
 const under = (merge: string) => ({ mode: "active-active", merge });
 
 type Story = {
-  /** Between which two times all cities write, so often that their writes meet. */
+  /** The interval in which all cities write, often enough to conflict. */
   readonly writing: readonly [number, number];
   readonly size?: number;
   readonly cluster?: object;
@@ -17,7 +17,7 @@ type Story = {
   readonly faults?: readonly object[];
 };
 
-/** Cities with a cut between them: what their students and the wall are told of the writes that died. */
+/** Runs a partition and returns the loss reasons shown to students and on the projector. */
 function told({
   writing: [fromMs, toMs],
   size = 2,
@@ -56,7 +56,7 @@ function told({
   };
 }
 
-test("every vote of the side that lost is laid to the other side, not to the next vote of its own", () => {
+test("attributes the losing side's votes to the other side, not to its own later votes", () => {
   const { reasons, kinds, cause } = told({ writing: [cutMs + 500, healMs - 500] });
   expect(reasons).toHaveLength(24);
   expect(kinds).toEqual(["other-side"]);
@@ -66,19 +66,19 @@ test("every vote of the side that lost is laid to the other side, not to the nex
 test.each([
   ["before", [1_000, cutMs - 500]],
   ["after", [healMs + 2_000, endMs - 2_000]],
-] as const)("a cut is not blamed for votes that met %s it", (_, writing) => {
+] as const)("does not blame a partition for conflicts %s it", (_, writing) => {
   const { kinds, cause } = told({ writing });
   expect(kinds).toEqual(["overwritten"]);
   expect(cause).toMatch(/concurrent/);
 });
 
-test("where most votes met by chance, the wall says how many the cut cost", () => {
+test("states the partition's share when most losses are chance conflicts", () => {
   const { reasons, cause } = told({ writing: [0, cutMs + 1_000] });
   const across = reasons.filter(({ kind }) => kind === "other-side");
   expect(cause).toBe(`Frankfurt wrote later, which lost ${across.length}. The rest were concurrent writes`);
 });
 
-test("a side is not said to have written later where only its clock says so", () => {
+test("does not claim that a side wrote later when its clock is merely fast", () => {
   const faults = [{ atMs: 500, do: "clock", site: "mumbai", skewMs: 5_000 }];
   const { reasons } = told({ writing: [cutMs + 500, healMs - 500], faults });
   const older = reasons.filter((why) => "theirsMs" in why && why.theirsMs < why.mineMs - 10);
@@ -90,7 +90,7 @@ test.each([
   ["a CRDT", { put: 1 }, under("crdt")],
   ["a revision tree", { increment: 1 }, under("revision-tree")],
   ["the count of updates", { increment: 1 }, { preset: "couchbase-xdcr" }],
-])("what %s dropped across a cut is not laid to last write wins", (_, mix, cluster) => {
+])("does not blame last-write-wins for writes that %s dropped in a partition", (_, mix, cluster) => {
   const { kinds, cause } = told({ writing: [cutMs + 500, healMs - 500], cluster, mix });
   expect(kinds).toEqual(["rule"]);
   expect(cause).not.toMatch(/last-write-wins/);
@@ -100,26 +100,26 @@ test.each([
   ["increment", under("lww")],
   ["increment", { preset: "cassandra-one" }],
   ["put", { preset: "cassandra-one" }],
-])("in a class no %s is said to be lost to its own city's next: %o", (f, cluster) => {
+])("never attributes a lost %s to its own city's next write: %o", (f, cluster) => {
   const { losses } = told({ writing: [0, healMs], mix: { [f]: 1 }, cluster, size: 6 });
   expect(losses.length).toBeGreaterThan(10);
   expect(losses.filter(({ savedBy, why }) => "by" in why && (why.by ?? savedBy) === savedBy)).toEqual([]);
 });
 
-/** Of six cities the leader and two more are cut off from the coordinator, for longer than it waits. */
+/** The primary and two more of six cities are partitioned from the coordinator beyond the failure timeout. */
 const leaderCutOff = {
   size: 6,
   cluster: { preset: "postgres-async", fencing: [] },
   writing: [cutMs, healMs],
 } as const;
 
-test("copies that were rewound after the heal had still been made", () => {
+test("counts replicas that were rewound after the heal", () => {
   const { reasons, cause } = told(leaderCutOff);
   expect(reasons.at(0)).toMatchObject({ kind: "not-copied", leader: "mumbai", copies: 2 });
   expect(cause).toMatch(/^Mumbai had replicated them only to \w+ and \w+$/);
 });
 
-test("a disk that was lost before a write was made is not why that write is gone", () => {
+test("does not blame a disk lost before the write was made", () => {
   const faults = [
     { atMs: 300, do: "crash", site: "mumbai", disk: "lost" },
     { atMs: 500, do: "restart", site: "mumbai" },
@@ -127,7 +127,7 @@ test("a disk that was lost before a write was made is not why that write is gone
   expect(told({ ...leaderCutOff, faults }).kinds).toEqual(["not-copied"]);
 });
 
-test("a city that wakes and adds to an old total is named, not chance", () => {
+test("names a resumed city that incremented a stale total", () => {
   const faults = [
     { atMs: 200, do: "pause", site: "mumbai" },
     { atMs: 3_500, do: "resume", site: "mumbai" },
@@ -136,7 +136,7 @@ test("a city that wakes and adds to an old total is named, not chance", () => {
   expect(cause).toMatch(/^Mumbai wrote later without seeing them/);
 });
 
-test("a vote that died with the disk of a single server is laid to that disk, whoever had saved it before", () => {
+test("blames a single server's lost disk, whichever site acknowledged the vote", () => {
   const faults = [
     { atMs: 13_000, do: "configure", cluster: { preset: "single" } },
     { atMs: 17_000, do: "crash", site: "mumbai", disk: "lost" },

@@ -19,7 +19,7 @@ const bundled = (id: string) => replayed(must(scenarioNamed(id), id).scenario);
 const rows = promiseRows.filter(({ name, swarm }) => name.startsWith("active-active") && swarm.core === null);
 
 test.each(rows.filter(({ name }) => !name.endsWith("certify")))(
-  "$name: what the rule that served makes of the trace is what the sites hold, whatever went wrong",
+  "$name: replay under the active rule matches the sites' final data despite faults",
   ({ swarm }) => {
     for (let seed = 1; seed <= 3; seed += 1) {
       const { report, merges } = replayed(swarmScenario(swarm, seed));
@@ -29,7 +29,7 @@ test.each(rows.filter(({ name }) => !name.endsWith("certify")))(
   },
 );
 
-test("one history under every rule: of two votes last write wins keeps one, a counter counts both, siblings show both", () => {
+test("two concurrent votes: last-write-wins keeps one, a counter sums both, siblings show both", () => {
   const { merges, receipts } = bundled("a6-lww-lost-update");
   expect(merges).toMatchObject({
     ...{ lww: { x: 1 }, "lww-hlc": { x: 1 }, crdt: { x: 2 }, "revision-tree": { x: 1 } },
@@ -44,7 +44,7 @@ test("one history under every rule: of two votes last write wins keeps one, a co
   expect(said("siblings").map(({ outcome }) => outcome)).toEqual(["sibling", "sibling"]);
 });
 
-test("what one writer lost many writers would have kept", () => {
+test("active-active replay keeps a write that a failover lost", () => {
   const { report, merges } = bundled("write-that-vanished");
   expect(report.metrics.lostWrites).toBe(1);
   const [lost] = report.incidents.flatMap(({ lostOps }) => lostOps);
@@ -55,7 +55,7 @@ test("what one writer lost many writers would have kept", () => {
   expect(merges.lww?.[key]).toEqual(arg);
 });
 
-test("a write that was refused has a receipt with its reason, and rights that were passed on are passed on again", () => {
+test("replay gives a rejected write a receipt with its reason, and repeats rights transfers", () => {
   const { receipts, merges } = bundled("a10-prevented");
   const refused = receipts.filter(({ outcome, merge }) => outcome === "refused" && merge === "bounded");
   expect(refused).toEqual([expect.objectContaining({ op: "b:1", key: "stock", by: null })]);
@@ -74,7 +74,7 @@ test("a write that was refused has a receipt with its reason, and rights that we
   expect(sold.merges.bounded).toEqual({ stock: 0 });
 });
 
-test("every receipt is one sentence or two, in a report of the published shape", () => {
+test("receipts are full sentences and the report matches its schema", () => {
   for (const id of ["votes-lww", "cart-by-rules", "couchdb-longest-branch", "galera-first-committer-wins"]) {
     const { report, merges, receipts } = bundled(id);
     expect(receipts.length).toBeGreaterThan(0);

@@ -10,7 +10,7 @@ const resetMs = 9_000;
 const backMs = 15_000;
 const site = cities[0]?.id;
 
-/** What befalls the first city around the reset; at 4 s the others have time to replace it before. */
+/** Faults at the first city around the reset. A crash at 4 s leaves time for a failover first. */
 const accidents = {
   "is late": [
     { atMs: resetMs - 100, do: "pause", site },
@@ -23,7 +23,7 @@ const accidents = {
   "has left for good": [{ atMs: 4_000, do: "crash", site }],
 };
 
-/** Only a console can order it, so no scenario says it. */
+/** Scenarios cannot express a reset, which is a console command. */
 function reset({ schedule, coordinator }: World): void {
   schedule.after(resetMs, () => coordinator.input((mono) => ({ type: "reset", mono })));
 }
@@ -41,7 +41,7 @@ function resetRun({ name, sites }: Preset, timeline: readonly object[], duration
 const replicated = presets.filter(({ name }) => name !== "single");
 
 test.each(replicated)(
-  "$name is empty after a reset and takes writes, whatever befalls its first city",
+  "$name is empty and writable after a reset, despite faults at its first city",
   (system) => {
     for (const [accident, faults] of Object.entries(accidents)) {
       const { report, stops } = resetRun(
@@ -60,11 +60,11 @@ test.each(replicated)(
 );
 
 test.each(replicated.filter(({ cluster }) => cluster.failover === "votes"))(
-  "$name begins with one primary where a reset starts its first city again",
+  "$name has one primary when a reset restarts its first city",
   (system) => {
     const faults = [
       { atMs: 4_000, do: "crash", site },
-      // A tab hears the server at once, and needs a while for its links.
+      // A tab reaches the server immediately, but its peer links take longer.
       { atMs: resetMs, do: "partition", groups: [[site]] },
       { atMs: resetMs + 100, do: "restart", site },
       { atMs: resetMs + 1_500, do: "heal" },

@@ -17,7 +17,7 @@ import { promiseRows } from "../../lib/tools/promises";
 import { judgeSeed } from "../../lib/tools/soak";
 import { misreading } from "./mutants/plant";
 
-/** The rule whose planted bug is at work deep inside the modes; null while none is. */
+/** The invariant that the module mocks below currently violate, if any. */
 const planted = vi.hoisted((): { rule: string | null } => ({ rule: null }));
 
 vi.mock("../../lib/engine/log/log", async (load) => {
@@ -59,7 +59,7 @@ vi.mock("../../lib/clock/hlc", async (load) => {
   return { ...sound, sendHlc };
 });
 
-/** Sites of which one mode is not the product's. */
+/** Engines with one replication mode overridden. */
 function withMode(kind: ModeKind, change: (mode: Mode, site: Site) => Partial<Mode>): Machines {
   function faulty(site: Site): Mode {
     const mode = must(allParts.modes[kind], "every mode is there")(site);
@@ -69,7 +69,7 @@ function withMode(kind: ModeKind, change: (mode: Mode, site: Site) => Partial<Mo
   return { createCoordinator, createEngine: (identity) => createMachine(identity, parts) };
 }
 
-/** Sites that do something wrong after three seconds. */
+/** Engines that corrupt their state after three seconds. */
 function slipping(slip: (site: Site, mode: Mode) => void, kind: ModeKind = "log"): Machines {
   return withMode(kind, (mode, site) => ({
     onTimer(id) {
@@ -79,15 +79,14 @@ function slipping(slip: (site: Site, mode: Mode) => void, kind: ModeKind = "log"
   }));
 }
 
-/** Every site takes itself for the primary. */
 const pretending = withMode("log", () => ({
   standing: () => ({ role: "primary", reason: "It says so." }),
 }));
 
-/** The primary leaves out the first entry of what it ships. */
+/** Drops the first entry of every append. */
 const skipping = misreading("append", (message) => ({ ...message, entries: message.entries.slice(1) }));
 
-/** A bug of the sites, and the row of promises whose swarm trips over it; where it is named alone, it is planted above. */
+/** A site bug and the guarantee row whose swarm triggers it. Without `machines`, a mock above injects it. */
 type Bug = { readonly machines?: Machines; readonly row?: string };
 
 const bugs: Readonly<Record<keyof typeof siteRules, Bug>> = {
@@ -140,7 +139,7 @@ const bugs: Readonly<Record<keyof typeof siteRules, Bug>> = {
   versions: { row: "quorum R+W>N" },
 };
 
-/** A coordinator that says one thing wrong, once, when it can. */
+/** A coordinator that corrupts one output, at the first opportunity after three seconds. */
 function misspeaking(
   change: (output: CoordinatorOutput, view: View, before: View) => CoordinatorOutput | null,
 ): Machines {
@@ -165,7 +164,7 @@ function misspeaking(
   return { createEngine, createCoordinator: create };
 }
 
-/** It stores another view than the one it has decided on. */
+/** A coordinator that persists a different view from the one it chose. */
 function misremembering(change: (view: View, before: View) => Partial<View> | null): Machines {
   return misspeaking((output, view, before) => {
     const wrong = output.type === "persist" ? change(view, before) : null;
@@ -194,7 +193,7 @@ const coordinatorBugs: Readonly<Record<keyof typeof coordinatorRules, Machines>>
 
 const seeds = Array.from({ length: 20 }, (_, i) => i + 1);
 
-/** What stopped somebody in the first seed in which anybody was. */
+/** The first invariant failure in any seed. */
 function firstStop({ machines, row = "async" }: Bug): string | null {
   const { swarm } = must(
     promiseRows.find(({ name }) => name === row),
@@ -207,7 +206,7 @@ function firstStop({ machines, row = "async" }: Bug): string | null {
   return null;
 }
 
-describe("a planted bug stops its machine with the rule that it breaks", () => {
+describe("an injected bug stops its state machine and names the violated invariant", () => {
   afterEach(() => {
     planted.rule = null;
   });

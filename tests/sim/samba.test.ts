@@ -6,9 +6,9 @@ import { runPlan } from "../../lib/sim/run";
 const set = (key: string, field: string, value: string): Operation => ({ f: "patch", key, field, value });
 
 /**
- * What two domain controllers of Samba 4.17.12, which replicate as Active Directory does, came to on
- * 2026-12-22: both have four objects with a description and a title, and no link between them while these
- * changes are made. The last of them come over two seconds later.
+ * Recorded on 2026-12-22 from two Samba 4.17.12 domain controllers, which use Active Directory's replication. Both
+ * hold four objects with a description and a title, and are partitioned during these changes. The last changes come
+ * over two seconds later.
  */
 const apart: readonly (readonly [atMs: number, site: "mumbai" | "pune", op: Operation])[] = [
   [4000, "mumbai", set("two attributes", "description", "here")],
@@ -27,7 +27,7 @@ const recorded = {
   "changed once each": { description: "later", title: "first" },
 };
 
-test("in Samba as here attributes merge one by one, and of one the more often changed wins, then the later, and a deletion stays", () => {
+test("matches Samba: attributes merge separately, by update count and then time, and deletes win", () => {
   const objects = [...Object.keys(recorded), "deleted"];
   const opening = objects.flatMap((key, i) =>
     ["description", "title"].map((field, j) => [1000 + 20 * i + 10 * j, "mumbai", set(key, field, "first")]),

@@ -22,7 +22,7 @@ const readsOf = ({ ops }: Report, session: string) =>
     .filter((op) => op.session === session && op.f === "get")
     .map(({ value, servedBy }) => [value, servedBy]);
 
-test("A3: a replica shows an old value 10 ms after the write, and the primary never does", () => {
+test("A3: a replica read is stale 10 ms after the write, and a primary read never is", () => {
   const run = (readFrom: "local" | "primary") =>
     reportOf({
       durationMs: 3000,
@@ -83,7 +83,7 @@ test("A5: a session that moves to a slower replica goes back in time; its token 
   expect(second?.[0]).toBe("A");
 });
 
-test("A17: an orphan serves old values for as long as its upstream is dead, and catches up under another", () => {
+test("A17: a cascading replica is stale while its upstream is down, and catches up from another", () => {
   const { ops, final } = reportOf({
     durationMs: 12_000,
     sites,
@@ -120,7 +120,7 @@ test("A21: a retry with the same id counts once, a retry under another id twice"
   expect(careless.final.mumbai?.keys.n).toBe(2);
 });
 
-test("a refusal after an attempt without an answer proves nothing: the outcome stays unknown", () => {
+test("a rejection after a timed-out attempt leaves the outcome unknown", () => {
   const { ops } = reportOf({
     durationMs: 8000,
     sites,
@@ -137,7 +137,7 @@ test("a refusal after an attempt without an answer proves nothing: the outcome s
   expect(ops[0]?.retMs).toBeGreaterThan(2000);
 });
 
-test("a client of the world follows a redirect once; a refusal it does not follow", () => {
+test("a routed client follows a redirect once, but not a rejection", () => {
   const run = (writeAt: "redirect" | "reject") =>
     reportOf({
       durationMs: 4000,
@@ -152,7 +152,7 @@ test("a client of the world follows a redirect once; a refusal it does not follo
   expect(rejected).toContain("fail");
 });
 
-test("[E185] where a stand-in alone keeps a session's write, a read that all owners answer is not believed", () => {
+test("[E185] a read from the owners fails as stale while only fallback replicas hold the session's write", () => {
   const key = "k59";
   const at = (atMs: number, site: string, op: { f: "put"; value: string } | { f: "get" }) =>
     ({ atMs, do: "op", session: "alice", site, op: { ...op, key } }) as const;

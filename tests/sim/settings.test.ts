@@ -10,7 +10,7 @@ import { whatIf } from "../../lib/tools/solo/what-if";
 
 const seeds = [1, 12, 23, 34];
 
-/** What one accident comes to in a few runs, in all. */
+/** Lost writes and stale reads for one fault, summed over a few seeds. */
 function counted(cluster: ClusterPatch, accident: Accident) {
   const rows = seeds.map((seed) => {
     const row = whatIf({ ...accidentOf(accident, seed), cluster }, "setting");
@@ -27,10 +27,10 @@ const cases = settings.flatMap(({ presets, name, values }) =>
 
 describe.each(cases)("$preset: $name $value", ({ preset, patch, lost = {}, stale = {} }) => {
   const cluster = { preset, ...patch };
-  test("is still that system, and costs what is said of it", () => {
+  test("is recognised as the same system and has the documented trade-offs", () => {
     const resolved = resolveCluster(cluster);
     if (!resolved.ok) throw new Error(resolved.error.expected);
-    // Without a synchronous standby, PostgreSQL is the preset that has none.
+    // Compare prefixes: PostgreSQL without a synchronous standby matches the asynchronous preset.
     expect(systemOf(resolved.value)?.split("-")[0]).toBe(preset.split("-")[0]);
     for (const accident of new Set([...Object.keys(lost), ...Object.keys(stale)]) as Set<Accident>) {
       const found = counted(cluster, accident);
@@ -45,7 +45,7 @@ describe.each(cases)("$preset: $name $value", ({ preset, patch, lost = {}, stale
   });
 });
 
-/** A copy falls behind; then the leader loses every other, saves alone if it may, and dies for good. */
+/** Both replicas crash, the primary acknowledges a write alone if allowed, and then it crashes permanently. */
 function lastLeaderDies(cluster: ClusterPatch) {
   const put = (atMs: number) => ({
     ...{ atMs, do: "op", session: "ann", site: "mumbai" },
@@ -71,7 +71,7 @@ function lastLeaderDies(cluster: ClusterPatch) {
   return { alone: alone?.error ?? alone?.status, after: after?.status, lost: report.metrics.lostWrites };
 }
 
-test("Kafka: what a leader saved alone waits for it, or is lost by an unclean election, or was refused", () => {
+test("Kafka: an unreplicated write blocks failover, is lost in an unclean election, or is rejected", () => {
   expect(lastLeaderDies({})).toEqual({ alone: "ok", after: "fail", lost: 0 });
   expect(lastLeaderDies({ sync: { unclean: true } })).toEqual({ alone: "ok", after: "ok", lost: 1 });
   expect(lastLeaderDies({ guard: { replicas: 1 } })).toMatchObject({ alone: "NO_REPLICAS", lost: 0 });

@@ -20,7 +20,7 @@ test("no two violable cells share a scenario", () => {
 });
 
 describe.each(cells)("$id", ({ id, row, violable }: Cell) => {
-  test("is bundled, on a cluster of its row, and shows in a few steps what the swarm finds", () => {
+  test("has a short bundled scenario that reproduces the violation on its row's cluster", () => {
     const { scenario } = must(scenarioNamed(id), `npm run sim:smallest -- ${id} has been bundled`);
     const { cluster } = violableSwarm(row, violable);
     expect(planned(scenario).cluster).toEqual(planned({ ...scenario, cluster }).cluster);

@@ -33,7 +33,7 @@ function byHand() {
   return run;
 }
 
-test("a run by hand is a file that makes the same of it, event by event", () => {
+test("an interactive run exports a scenario that reproduces it event for event", () => {
   const run = byHand();
   const plan = planOf(run.scenario());
   if (!plan.ok) throw new Error(plan.error.expected);
@@ -43,7 +43,7 @@ test("a run by hand is a file that makes the same of it, event by event", () => 
   expect(own.map((event) => JSON.stringify(event))).toEqual(events.map((event) => JSON.stringify(event)));
 });
 
-test("its pictures show who leads, who cannot write, and which saved votes are gone", () => {
+test("snapshots show the primary, the outage and the lost votes", () => {
   const run = byHand();
   const servedAt = (ms: number) => run.served()[Math.floor((ms / run.nowMs()) * run.served().length)];
   expect(servedAt(2000)).toBe(1);
@@ -53,7 +53,7 @@ test("its pictures show who leads, who cannot write, and which saved votes are g
   expect(run.mishaps().reduce((sum, { lost }) => sum + lost, 0)).toBe(run.result().lostWrites);
 });
 
-test("going back and on again from there gives what was, and then something else", () => {
+test("a fork repeats the shared past and then diverges", () => {
   const whole = byHand();
   const back = createSoloRun(
     { ...whole.scenario(), timeline: (whole.scenario().timeline ?? []).filter(({ atMs }) => atMs < 5000) },
@@ -65,7 +65,7 @@ test("going back and on again from there gives what was, and then something else
   expect(back.result().lostWrites).not.toBe(whole.result().lostWrites);
 });
 
-test("what is done in the past makes a run of its own, and the first one is kept", () => {
+test("an action in the past forks the run and archives the original", () => {
   const desk = createSoloDesk(scenario);
   desk.tick(10_000);
   desk.perform({ do: "go", atMs: 4000 });
@@ -82,7 +82,7 @@ test("what is done in the past makes a run of its own, and the first one is kept
   expect(desk.state().headMs).toBeCloseTo(10_000, 0);
 });
 
-test("what is done while time goes on belongs to the same run, whatever fraction of a millisecond it is", () => {
+test("an action at the head never forks the run, even at fractional milliseconds", () => {
   const desk = createSoloDesk(scenario);
   for (let ms = 100.0004; ms < 101; ms += 0.1003) {
     desk.tick(ms);
@@ -92,7 +92,7 @@ test("what is done while time goes on belongs to the same run, whatever fraction
   expect(desk.state().deeds).toHaveLength(10);
 });
 
-test("a moment that rounds to a picture's own shows that picture, here and for whoever opens the link", () => {
+test("a time that rounds to a snapshot boundary includes that snapshot, also from a shared link", () => {
   const run = createSoloRun(scenario);
   run.advance(3999.9995);
   expect(run.moments()).toEqual(createSoloRun(scenario, run.nowMs()).moments());

@@ -14,7 +14,7 @@ const scenario: Script = {
   traffic: [{ session: "lagos.1", site: "route", everyMs: 300, mix: { increment: 1 }, keys: ["votes"] }],
 };
 
-/** Frankfurt saves votes that nobody else hears of; then another city leads, and Frankfurt comes back. */
+/** Frankfurt acknowledges unreplicated votes, crashes, is replaced and rejoins. */
 function lostVotes() {
   const run = createSoloRun(scenario);
   run.advance(2000);
@@ -28,7 +28,7 @@ function lostVotes() {
   return run;
 }
 
-test("a lost vote is told by who saved it, what never arrived, and the message that ended it", () => {
+test("a lost vote shows its primary, the dropped replication and the message that discarded it", () => {
   const run = lostVotes();
   const { losses } = run.stops();
   expect(losses).toHaveLength(1);
@@ -53,7 +53,7 @@ test("a lost vote is told by who saved it, what never arrived, and the message t
   expect(own.at(-1)?.from).not.toBe("edge");
 });
 
-test("every arrival belongs to a message that was sent before it, and what came after the end is no cause", () => {
+test("every arrival follows its send, and nothing after the loss is in its causal past", () => {
   const run = lostVotes();
   const [loss] = run.stops().losses;
   const asked = { fromMs: 0, toMs: 11_000, ops: [loss?.op ?? ""], areLost: true };
@@ -71,7 +71,7 @@ test("every arrival belongs to a message that was sent before it, and what came 
   expect(past.every(({ arrival }) => (arrival?.atMs ?? 0) <= endMs)).toBe(true);
 });
 
-test("of a chosen event everything that had reached it is its past, and only who knew of it sends its future", () => {
+test("highlights the causal past and future of a chosen event", () => {
   const run = lostVotes();
   const leader = run.stops().newLeaders[0];
   expect(leader).toMatchObject({ before: "frankfurt", site: "lagos" });
@@ -84,11 +84,11 @@ test("of a chosen event everything that had reached it is its past, and only who
   expect(of("past").every(({ arrival }) => (arrival?.atMs ?? 0) <= atMs + 5)).toBe(true);
   expect(of("future").length).toBeGreaterThan(5);
   expect(of("future").every(({ sentMs }) => sentMs >= atMs - 5)).toBe(true);
-  // Frankfurt is cut off and down: nobody there can know of it.
+  // Frankfurt is partitioned and down, so it cannot be in the causal future.
   expect(of("future").some(({ from }) => from === "frankfurt")).toBe(false);
 });
 
-test("votes that were added to one another are gone together, when the other side's total arrives", () => {
+test("chained increments are lost together when the other side's total arrives", () => {
   const sites = ["frankfurt", "lagos"];
   const run = createSoloRun({
     ...{ ...scenario, sites, cluster: { preset: "dynamodb-global-tables" } },

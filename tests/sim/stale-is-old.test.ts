@@ -10,8 +10,8 @@ const thingsIn = (value: Json) =>
   (valuesIn(value) ?? [value]).flatMap((each) => (Array.isArray(each) ? each : []));
 
 /**
- * Everybody adds things of their own to one set, and reads it. So the answers alone say which were stale: those without
- * a thing that had been saved before and is there in the end.
+ * Clients add unique elements to one set and read it. A read is truly stale if it lacks an element that was
+ * acknowledged earlier and survives. Returns the reported (`told`) and true (`were`) counts.
  */
 function staleReads(preset: string, seed: number): { readonly told: number; readonly were: number } {
   const faults = [...network, ...machines];
@@ -36,20 +36,20 @@ function staleReads(preset: string, seed: number): { readonly told: number; read
 }
 
 test.each([
-  ["a city starts again, and has not heard what is committed", "consul", 2],
+  ["a restarted site lacks the commit index", "consul", 2],
   ["an element comes after one that was added later", "yjs", 24],
-  ["a frozen city is asked, and catches up first", "yjs", 30],
-  ["a frozen city is asked, writes, and catches up", "yjs", 90],
-  ["two leaders have carried out one write", "keepalived-pair", 133],
-  ["a quorum of stand-ins has not seen a sibling", "riak", 24],
-])("as many reads are called stale as were where %s (%s, seed %i)", (_, preset, seed) => {
+  ["a paused site catches up before answering", "yjs", 30],
+  ["a paused site receives a read, writes and catches up", "yjs", 90],
+  ["two primaries executed the same write", "keepalived-pair", 133],
+  ["a sloppy quorum misses a sibling", "riak", 24],
+])("the stale read count is exact when %s (%s, seed %i)", (_, preset, seed) => {
   const { told, were } = staleReads(preset, seed);
   expect(were).toBeGreaterThan(0);
   expect(told).toBe(were);
 });
 
 test.each(["postgres-async", "mysql-semisync", "zookeeper", "galera", "redis-active-active"])(
-  "the stale reads of %s are those that its answers show",
+  "the stale read count of %s matches its responses",
   (preset) => {
     const runs = Array.from({ length: 12 }, (_, seed) => staleReads(preset, seed + 1));
     expect(runs.some(({ were }) => were > 0)).toBe(true);

@@ -3,7 +3,7 @@ import { type Random, randomStream } from "../../lib/kernel/random";
 import type { ClusterPatch } from "../../lib/protocol/cluster";
 import { type Plan, planOf } from "../../lib/scenario/plan";
 
-/** What a swarm may do to a pod; each seed uses some of it (Groce et al., ISSTA 2012). */
+/** The fault types for swarm testing. Each seed uses a subset (Groce et al., ISSTA 2012). */
 export type Feature =
   | "crash"
   | "lost-disk"

@@ -11,7 +11,7 @@ import { switchScenario } from "./switches";
 type Traffic = NonNullable<ScenarioInput["traffic"]>[number];
 type Timeline = NonNullable<ScenarioInput["timeline"]>;
 
-/** A chain of switches in which everybody does one thing to one key, so its last value says what is gone. */
+/** A chain of preset switches with one operation on one key, so that the final value reveals the losses. */
 function chain(
   seed: number,
   faults: readonly FaultKind[],
@@ -49,7 +49,7 @@ test.each([
   ["a write that never reached the seed had overwritten the seed's value elsewhere", 35],
   ["an element was only in a sibling that the next system had no place for", 69],
   ["an element was in such a sibling and in the one that went on", 1769],
-])("after a change of system, lost is what the set lacks, though %s (chain %i)", (_, seed) => {
+])("after a switch, reported losses match the final set although %s (chain %i)", (_, seed) => {
   const { report, events } = additions(seed);
   const left = Object.values(report.final).find(({ role }) => role === "primary")?.keys.k as unknown[];
   const gone = report.ops.filter(({ status, arg }) => status === "ok" && !left.includes(arg));
@@ -60,7 +60,7 @@ test.each([
   expect(report.metrics.lostWrites).toBe(gone.length);
 });
 
-/** Three cities vote for three seconds and then only watch. What is gone by the counter, the wall and the report. */
+/** Votes for three seconds. Returns the losses according to the counter, the live view (`wall`) and the report. */
 function votesGone(preset: string, timeline: Timeline) {
   const sites = ["mumbai", "pune", "london"];
   const plan = planOf({
@@ -83,7 +83,7 @@ const burn = (site: string, atMs: number): Timeline => [
 ];
 
 test.each(["postgres-async", "etcd-raft", "dynamodb-global-tables", "cassandra-one"])(
-  "[E14] what was written before a switch to %s is not lost with the disks that had it first",
+  "[E14] writes from before a switch to %s survive the loss of their original disks",
   (preset) => {
     const oneByOne = [...burn("mumbai", 5000), ...burn("pune", 25_000), ...burn("london", 45_000)];
     expect(votesGone("yjs", [switchTo(preset), ...oneByOne])).toEqual({ gone: 0, wall: 0, report: 0 });
@@ -93,7 +93,7 @@ test.each(["postgres-async", "etcd-raft", "dynamodb-global-tables", "cassandra-o
 test.each([
   ["yjs", "single"],
   ["cassandra-one", "etcd-raft"],
-])("[E14] what the seed lacks is counted though nobody writes again: %s to %s", (from, to) => {
+])("[E14] writes that the seed lacks count as lost even with no later write: %s to %s", (from, to) => {
   const cut: Timeline = [
     { atMs: 1000, do: "isolate", site: "pune" },
     { atMs: 20_000, do: "heal" },
@@ -103,7 +103,7 @@ test.each([
   expect(counted).toEqual({ wall: gone, report: gone });
 });
 
-test("a single server's disk takes all with it, whatever its former copies still hold", () => {
+test("a single server's lost disk loses everything, whatever its former replicas hold", () => {
   const counted = votesGone("postgres-async", [
     switchTo("yjs", 3200),
     switchTo("single", 6000),
@@ -112,7 +112,7 @@ test("a single server's disk takes all with it, whatever its former copies still
   expect(counted).toEqual({ gone: 10, wall: 10, report: 10 });
 });
 
-test("where nobody may lead after a lost disk, what the copies hold is not lost", () => {
+test("writes held by replicas are not lost when no site can be promoted after a lost disk", () => {
   const { report, events } = switchedVotes(1072);
   expect(events.findLast((event) => event.kind === "view")?.primary).toBeNull();
   expect(report.final.pune?.keys.k).toBe(report.ledger.ackedWrites);
@@ -123,16 +123,16 @@ test.each([
   ["a sibling was read by a write that never reached the seed", 973],
   ["every disk on which writes had been beaten is lost", 1397],
   ["a seed that has lost its disk begins the generation once more", 1945],
-])("wall and report count the votes that are gone, though %s (chain %i)", (_, seed) => {
+])("live and reported losses match the counter although %s (chain %i)", (_, seed) => {
   expectCounted(switchedVotes(seed));
 });
 
 test.each([
-  ["whose reign had gone on without them", 144, "pune", 5978],
-  ["that lacked the last of a log", 234, "pune", 15_366],
+  ["whose epoch had started without them", 144, "pune", 5978],
+  ["that lacked the tail of the log", 234, "pune", 15_366],
   ["that lacked another writer's", 366, "mumbai", 8767],
 ])(
-  "[C69] votes that the second seed brings are not lost with a first %s (chain %i)",
+  "[C69] votes held by the second seed are not lost with a first seed %s (chain %i)",
   (_, seed, site, atMs) => {
     const accident: Timeline = [
       { atMs, do: "crash", site, disk: "lost" },
@@ -150,7 +150,7 @@ function expectCounted({ report, events }: Run): void {
   const wall = wallAfter(events);
   const counted = Number(Object.values(report.final).find(({ role }) => role === "primary")?.keys.k);
   const { lostWrites, unknownOps } = report.metrics;
-  // A vote without an answer may have been counted.
+  // A vote with an unknown outcome may have been counted.
   expect(counted + lostWrites - report.ledger.ackedWrites).toBeGreaterThanOrEqual(0);
   expect(counted + lostWrites - report.ledger.ackedWrites).toBeLessThanOrEqual(unknownOps);
   expect(wall.counts().lostWrites).toBe(lostWrites);

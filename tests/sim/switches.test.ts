@@ -14,7 +14,7 @@ const everything: readonly FaultKind[] = [
   ...network,
   ...(["crash", "pause", "skew", "jump", "drift", "slow-disk", "promote"] as const),
 ];
-/** What loses no acknowledged write while disks last and clocks are right. */
+/** Presets that lose no acknowledged write, given intact disks and correct clocks. */
 const lossless = [
   "postgres-sync",
   "postgres-quorum-commit",
@@ -24,7 +24,7 @@ const lossless = [
   "mysql-group-replication",
 ];
 
-/** Runs the chains of presets of some seeds; every run is held against what an orderly change promises. */
+/** Runs each seed's chain of presets and checks the guarantees of an orderly reconfiguration. */
 function chains(
   seeds: readonly number[],
   properties: readonly Property[],
@@ -45,9 +45,9 @@ function chains(
   return { broken, made };
 }
 
-/** True where some copies are kept apart on purpose. */
+/** True if the configuration allows replicas to stay diverged. */
 function isLeftApart({ report: { config } }: Run): boolean {
-  // A site outside a cluster of one is a spare; with `follow` a log that has parted waits for the operator.
+  // With a single server the other sites are spares. With `follow`, a diverged log waits for the operator.
   return config.mode === "single" || (config.mode === "active-passive" && config.rejoin === "follow");
 }
 
@@ -58,39 +58,39 @@ const losesNothing: readonly Property[] = [...whole, "no-acked-loss", "log-match
 const amongLossless = (seed: number) =>
   switchScenario(seed, [...network, "crash", "pause", "slow-disk"], ({ name }) => lossless.includes(name));
 
-test("[C102] [C104] whatever goes wrong, a pod that is switched from preset to preset loses count of nothing, and its epochs only rise", () => {
+test("[C102] [C104] switching presets under faults accounts for every write and never lowers an epoch", () => {
   const { broken, made } = chains(range(1, 8), whole, (seed) => switchScenario(seed, everything));
   expect(broken).toEqual([]);
   expect(made).toBeGreaterThan(30);
 });
 
-test("[C102] [C103] between presets that lose nothing no switch does", () => {
+test("[C102] [C103] switching between lossless presets loses nothing", () => {
   const { broken, made } = chains(range(1, 12), losesNothing, amongLossless);
   expect(broken).toEqual([]);
   expect(made).toBeGreaterThan(40);
 });
 
 test.each([
-  ["[E72] a write that an earlier generation may have carried out is not carried out again", 122],
-  ["[C62] a majority's data is given by the furthest of a majority, whoever is primary", 237],
-  ["[E17] a site that heard of the epoch before the view says the change when the view comes", 87],
-  ["[E17] a site that crashed while it copied says the change when it has come back", 365],
+  ["[E72] a write that an earlier generation may have executed is not repeated", 122],
+  ["[C62] the most advanced site of a majority becomes the seed, even if not primary", 237],
+  ["[E17] a site that learns the epoch first reports the switch when the view arrives", 87],
+  ["[E17] a site that crashes during a full sync reports the switch after restarting", 365],
 ])("%s (chain %i)", (_, seed) => {
   expect(chains([seed], losesNothing, amongLossless).broken).toEqual([]);
 });
 
-/** Systems that came after the chain below was found: with them it would be another one. */
+/** Excluded so that the seed below generates the chain that exposed the bug. */
 const newer = [
   ...["kafka", "sql-server-always-on", "redis-cluster", "cockroachdb", "zookeeper", "consul", "pgactive"],
   "mysql-group-replication-multi",
 ];
 
-test("[E168] what a site has kept for another is settled by a newer version too (chain 1474)", () => {
+test("[E168] a newer version also clears a hinted write (chain 1474)", () => {
   const then = (seed: number) => switchScenario(seed, everything, ({ name }) => !newer.includes(name));
   expect(chains([1474], whole, then).broken).toEqual([]);
 });
 
-/** Five sites 40 ms apart, with a client at each and one of the world; after three seconds `after` is put in force. */
+/** Five sites 40 ms apart, with a client each and one routed client. Switches to `after` at 3 s. */
 function changed(before: ClusterPatch, after: ClusterPatch): Run {
   const sites = ["mumbai", "pune", "frankfurt", "london", "lagos"];
   const plan = planOf({
@@ -110,7 +110,7 @@ function changed(before: ClusterPatch, after: ClusterPatch): Run {
   return runPlan(plan.value);
 }
 
-/** The longest time without a success of the world's client, from just before the change on. */
+/** The routed client's longest gap between successes, from just before the change. */
 function outageMs({ report: { ops } }: Run): number {
   const done = ops.flatMap(({ session, status, retMs }) =>
     session === "s5" && status === "ok" && retMs !== null && retMs > 2900 ? [retMs] : [],
@@ -141,11 +141,11 @@ const changes: readonly (readonly [string, ClusterPatch, ClusterPatch])[] = [
   ],
 ];
 
-/** A change by name, or by its axes. */
+/** Matches a change of preset or of individual settings. */
 const said = /^(Switched|Changed) [^.:]+/;
 
 test.each(changes)(
-  "[C102] [E13] [E17] [E125] [E146] [E151] a new epoch by %s: soon, said by all, with nothing copied",
+  "[C102] [E13] [E17] [E125] [E146] [E151] a new epoch by %s starts promptly at every site, without a full sync",
   (_, before, after) => {
     const run = changed(before, after);
     const [change] = switchesOf(run.events, said);
@@ -163,7 +163,7 @@ test.each([
   ["a field is written again under another system", 116],
   ["a quorum replaces what a log had saved", 216],
   ["a quorum adds to a set that a log had emptied", 3],
-])("where nothing breaks, report and wall count the same though %s (chain %i)", (_, seed) => {
+])("without faults, live and reported losses agree although %s (chain %i)", (_, seed) => {
   const scenario = switchScenario(seed, []);
   const traffic = (scenario.traffic ?? []).map((each) => ({
     ...each,
@@ -175,7 +175,7 @@ test.each([
   expect(run.report.metrics.lostWrites).toBe(wall.counts().lostWrites);
 });
 
-/** Pune is cut off while the others change system, and both sides write all along. */
+/** Pune is isolated during a preset switch, while both sides keep writing. */
 function checksAcross(from: string, to: string) {
   const sites = ["mumbai", "pune", "delhi"];
   const plan = planOf({
@@ -198,12 +198,12 @@ function checksAcross(from: string, to: string) {
   return Object.fromEntries(checks.map((result) => [result.check, result]));
 }
 
-test("what many writers did is no broken promise of the system after them, and no split brain", () => {
+test("active-active writes neither break the next preset's guarantees nor count as split brain", () => {
   const checks = checksAcross("dynamodb-global-tables", "etcd-raft");
   expect(checks.linearizable?.text).toContain("before the cluster was last reconfigured");
   expect(checks["split-brain"]?.verdict).toBe("holds");
 });
 
-test("a single server is not compared with the cities that were its copies", () => {
+test("a single server is not compared with its former replicas", () => {
   expect(checksAcross("yjs", "single").convergence?.verdict).toBe("no-evidence");
 });

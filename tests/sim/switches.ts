@@ -14,7 +14,7 @@ import { chanceOf } from "../../lib/tools/swarm/tables";
 const draws = { sites: 0, first: 1, count: 2, gap: 10, preset: 30 } as const;
 const firstMs = 1500;
 
-/** The chain of presets that one seed makes a pod go through, under traffic and the faults of a swarm. */
+/** A seeded chain of preset switches, with a swarm's traffic and faults. */
 export function switchScenario(
   seed: number,
   faults: readonly FaultKind[],
@@ -31,7 +31,7 @@ export function switchScenario(
   for (let i = 0, atMs = firstMs; atMs < durationMs - 1000; i += 1) {
     const { name } = chance.pick(fit, draws.preset + i);
     switches.push({ atMs, do: "configure", cluster: { preset: name } } as const);
-    // Now and then the next comes while one is under way, and is refused.
+    // Occasionally a switch overlaps the previous one and is rejected.
     atMs += chance.isLikely(10, draws.gap + i) ? 300 : 2200 + chance.below(2500, draws.gap + 10 + i);
   }
   return {
@@ -49,29 +49,29 @@ function fits({ name }: Preset, sites: readonly SiteId[]): boolean {
 
 type ViewEvent = Extract<TraceEvent, { kind: "view" }>;
 
-/** One change that was put in force: its words, and the epoch before it. */
+/** An applied switch: its reason text (`words`) and the preceding epoch (`above`). */
 type Switch = { readonly words: string; readonly above: number; readonly atMs: number };
 
-/** How a switch between presets is said. */
+/** Matches the reason of a view that switches presets. */
 const betweenPresets = /^Switched from \S+ to [^\s,:]+/;
 
-/** Every orderly change of the run that is `said` so, in order, by the views that put them in force. */
+/** The reconfigurations whose view reason matches the pattern, in order. */
 export function switchesOf(events: readonly TraceEvent[], said = betweenPresets): readonly Switch[] {
   const views = events.filter((event): event is ViewEvent => event.kind === "view");
   return views.flatMap(({ reason, atMs }, i) => {
     const words = said.exec(reason)?.[0];
-    // The sites' own claim repeats it, in the epoch that they have begun.
+    // Skip the repeat in the view for the epoch that the sites then start themselves.
     return words === undefined || reason.startsWith(`${words}. `)
       ? []
       : [{ words, atMs, above: views[i - 1]?.epoch ?? 0 }];
   });
 }
 
-/** What an orderly change promises of epochs, in every run: the first of its promises that is broken, or null. */
+/** Checks that epochs never fall and that every site reports the last switch. Returns the first violation, or null. */
 export function brokenPromise({ events, report }: Run, said = betweenPresets): string | null {
   const highest = new Map<string, number>();
   for (const event of events) {
-    // What was not yet on the disk is gone with a crash, an epoch that nobody has heard of from here too.
+    // A crash may lose an epoch that was neither persisted nor announced.
     if (event.kind === "fault" && event.verb === "crash") highest.delete(event.site);
     if (event.kind !== "view" && event.kind !== "role") continue;
     const before = highest.get(event.site) ?? 0;
@@ -88,7 +88,7 @@ export function brokenPromise({ events, report }: Run, said = betweenPresets): s
   return null;
 }
 
-/** Each switch is said by each site in one sentence, with the epoch that begins with it. */
+/** True if the site traced the switch as the reason for a later epoch. */
 function says(events: readonly TraceEvent[], site: string, { words, above }: Switch): boolean {
   return events.some(
     (event) =>

@@ -10,7 +10,7 @@ import { runPlan } from "../../lib/sim/run";
 
 type Step = NonNullable<ScenarioInput["timeline"]>[number];
 
-/** Two changes of one value, and what it shows where only the first, only the second, or both of them count. */
+/** Two writes, followed by the value if the first, the second or both take effect. */
 const pairs: Readonly<Record<DataType, readonly [WriteOperation, WriteOperation, Json, Json, Json]>> = {
   register: [{ f: "put", key: "x", value: "A" }, { f: "put", key: "x", value: "B" }, "A", "B", null],
   counter: [{ f: "increment", key: "x", by: 2 }, { f: "increment", key: "x", by: 3 }, 2, 3, 5],
@@ -29,7 +29,7 @@ const pairs: Readonly<Record<DataType, readonly [WriteOperation, WriteOperation,
   ],
 };
 
-/** Both are written at one instant, 80 ms apart by the network, and all is heard. */
+/** Issues both writes simultaneously at sites 80 ms apart, and waits for convergence. */
 function meet(merge: Cluster["merge"], type: DataType) {
   const [first, second] = pairs[type];
   const write = (site: string, op: WriteOperation): Step => ({
@@ -68,7 +68,7 @@ function meetingIn(merge: Cluster["merge"], type: DataType): Settlement | null {
 }
 
 describe.each(Object.keys(ruleFacts) as Cluster["merge"][])("under %s", (merge) => {
-  test.each(Object.keys(pairs) as DataType[])("a %s is what the docs say", (type) => {
+  test.each(Object.keys(pairs) as DataType[])("a %s merges as documented", (type) => {
     expect(meetingIn(merge, type)).toBe(ruleFacts[merge].meetings[type]);
   });
 });

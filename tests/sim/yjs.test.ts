@@ -5,10 +5,10 @@ import type { WriteOperation } from "../../lib/protocol/operation";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 
-/** What two sites that cannot hear each other write, in this order, and what both show once they can. */
+/** The writes of two partitioned sites, in order. */
 type Meeting = readonly (readonly [site: "mumbai" | "pune", op: WriteOperation])[];
 
-/** Yjs itself: one document is cut off, and the other is crashed and restored besides. */
+/** Runs the writes on plain Yjs documents, one of which is also restored from its encoded state. */
 function inYjs(meeting: Meeting): readonly unknown[] {
   const docs = { mumbai: documentOf(1), pune: documentOf(2) };
   for (const [site, op] of meeting) {
@@ -29,7 +29,7 @@ function documentOf(clientID: number): Y.Doc {
   return doc;
 }
 
-/** What `to` lacks of `from`, by its state vector: the two steps of Yjs' sync protocol. */
+/** The two steps of the Yjs sync protocol: state vector, then diff. */
 function exchange(from: Y.Doc, to: Y.Doc): void {
   Y.applyUpdate(to, Y.encodeStateAsUpdate(from, Y.encodeStateVector(to)));
 }
@@ -50,7 +50,7 @@ function inLab(meeting: Meeting): readonly (Json | undefined)[] {
   return ["mumbai", "pune"].map((site) => report.final[site]?.keys.x);
 }
 
-test("of two values one site's stays, in Yjs as in the lab, whichever was written later", () => {
+test("matches Yjs: the same site wins concurrent puts, whichever came later", () => {
   const mumbai = ["mumbai", { f: "put", key: "x", value: "from Mumbai" }] as const;
   const pune = ["pune", { f: "put", key: "x", value: "from Pune" }] as const;
   for (const run of [inYjs, inLab]) {
@@ -61,7 +61,7 @@ test("of two values one site's stays, in Yjs as in the lab, whichever was writte
   expect(inYjs([pune, mumbai])).toEqual(inLab([pune, mumbai]));
 });
 
-test("of two words in one place both stay whole, in one order, in Yjs as in the lab", () => {
+test("matches Yjs: concurrent inserts at one position stay intact and in one order", () => {
   const mumbai = ["mumbai", { f: "insert", key: "x", at: 0, text: "tea " }] as const;
   const pune = ["pune", { f: "insert", key: "x", at: 0, text: "and milk " }] as const;
   expect(inYjs([mumbai, pune])).toEqual(["tea and milk ", "tea and milk "]);

@@ -1,12 +1,12 @@
 import type { SiteId } from "../../../lib/protocol/ids";
 import { disobeying, type Mutant, mishearing, misreading, misspeaking, sites } from "./plant";
 
-/** The swarm's sites in their order: of the row with learners the first three vote. */
+/** In the row with learners, the swarm's first three sites are the voters. */
 const voters = ["mumbai", "pune", "frankfurt"] as SiteId[];
 
 export const consensusMutants: readonly Mutant[] = [
   {
-    bug: "a vote is given to everybody who asks",
+    bug: "a voter grants every vote request",
     ...{ rule: "E111", row: "consensus", breaks: "election-safety" },
     drags: [
       "one-acknowledging-primary",
@@ -24,7 +24,7 @@ export const consensusMutants: readonly Mutant[] = [
     ),
   },
   {
-    bug: "a voter does not look how far the candidate's log goes",
+    bug: "a voter ignores the length of the candidate's log",
     ...{ rule: "E111", row: "consensus", breaks: "no-acked-loss", drags: ["linearizable"] },
     machines: misreading("vote-request", (message) => ({
       ...message,
@@ -43,7 +43,7 @@ export const consensusMutants: readonly Mutant[] = [
     ),
   },
   {
-    bug: "a primary reads without asking whether it still is one",
+    bug: "a leader serves reads without confirming its leadership",
     ...{ rule: "E116", row: "consensus", breaks: "linearizable" },
     machines: disobeying((cluster) => ({
       ...cluster,

@@ -10,14 +10,14 @@ function discarded({ opId, op, seq }: ReplicatedOp): TraceBody {
   return { kind: "discard", op: opId, key: op.key, position: { epoch: 0, lsn: seq }, why };
 }
 
-/** One more than its author had made of the counter. */
+/** Applies an increment a second time. */
 function doubled({ op, lww }: ReplicatedOp): Partial<ReplicatedOp> {
   if (op.f !== "increment" || lww?.type !== "counter") return {};
   const value = { type: "counter", value: lww.value + op.by } as const;
   return { lww: value, lwwHlc: value };
 }
 
-/** Whoever receives a write puts its own time upon it. */
+/** Engines that overwrite each received write's stamp. */
 function restamped(stamp: (wall: number) => Partial<ReplicatedOp>) {
   return mishearing((input) => {
     if (input.type !== "message" || input.message.type !== "ops") return input;
@@ -28,23 +28,23 @@ function restamped(stamp: (wall: number) => Partial<ReplicatedOp>) {
 
 export const manyWriterMutants: readonly Mutant[] = [
   {
-    bug: "nobody compares notes",
+    bug: "anti-entropy digests are dropped",
     ...{ rule: "M14", row: lww, breaks: "settles", drags: ["convergence"] },
     machines: misreading("digest", () => null),
   },
   {
-    bug: "a write is stamped by whoever receives it",
+    bug: "the receiver overwrites a write's timestamp",
     ...{ rule: "M3", row: lww, breaks: "convergence", drags: ["settles", "strong-convergence"] },
     machines: restamped((wall) => ({ wallMs: wall })),
   },
   {
-    bug: "whoever receives a write gives it a name of its own",
+    bug: "the receiver overwrites a write's id",
     ...{ rule: "M17", row: lww, breaks: "no-thin-air" },
     drags: ["convergence", "settles", "strong-convergence", "accounted", "none-erased"],
     machines: restamped(() => ({ opId: "nobody:1" as OpId })),
   },
   {
-    bug: "a restart throws away what the disk kept, and says so",
+    bug: "a restart discards journalled writes and reports it",
     ...{
       rule: "M15",
       row: lww,
@@ -60,7 +60,7 @@ export const manyWriterMutants: readonly Mutant[] = [
     }),
   },
   {
-    bug: "what a write did to a document is lost on the way",
+    bug: "a write's Yjs update is lost in transit",
     ...{ rule: "M7", row: "active-active crdt", breaks: "convergence" },
     drags: ["settles", "none-erased", "strong-convergence"],
     machines: misreading("ops", (message) => ({
@@ -78,24 +78,24 @@ export const manyWriterMutants: readonly Mutant[] = [
     })),
   },
   {
-    bug: "sites show the latest of the values that nobody has read, and let the others go",
+    bug: "sites keep only the latest sibling",
     ...{ rule: "M20", row: "active-active siblings", breaks: "none-silently-lost" },
     machines: disobeying((cluster) => ({ ...cluster, merge: "lww" })),
   },
   {
-    bug: "a deletion is forgotten after half a second, whoever has seen it",
+    bug: "tombstones expire after 500 ms, even if unreplicated",
     ...{ rule: "M80", row: "active-active deletions", breaks: "none-resurrected" },
     drags: ["strong-convergence", "settles", "convergence"],
     faults: ["clog"],
     machines: disobeying((cluster) => ({ ...cluster, repair: { ...cluster.repair, tombstoneMs: 500 } })),
   },
   {
-    bug: "a write is shown before the ones that it depends on, to whoever asks",
+    bug: "a write is visible before its causal dependencies",
     ...{ rule: "E184", row: "active-active causal", breaks: "causal", drags: ["causal-convergence"] },
     machines: disobeying((cluster) => ({ ...cluster, causal: false, session: [] })),
   },
   {
-    bug: "a write gets its hybrid time from whoever receives it",
+    bug: "the receiver overwrites a write's hybrid timestamp",
     ...{ rule: "M4", row: "active-active causal", breaks: "causal-convergence" },
     drags: ["settles", "convergence", "strong-convergence"],
     machines: restamped((wall) => ({ hlc: { l: wall, c: 0 } })),

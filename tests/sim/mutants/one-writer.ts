@@ -22,7 +22,7 @@ const stale = [
   "writes-follow-reads",
 ] as const;
 
-/** Every view says epoch 1, whatever the coordinator counts; what the sites report is translated back. */
+/** Sends every view with epoch 1, and maps the sites' reports back to the real epoch. */
 function inOneEpoch(machine: Coordinator): Coordinator {
   const flat = (view: View): View => ({ ...view, epoch: Math.min(1, view.epoch) });
   const heard = (input: CoordinatorInput): CoordinatorInput => {
@@ -66,7 +66,7 @@ export const oneWriterMutants: readonly Mutant[] = [
     }),
   },
   {
-    bug: "reads come from a cache that nothing renews",
+    bug: "reads come from a cache that is never invalidated",
     ...{ rule: "E32", row: "single", breaks: "read-your-writes", drags: stale },
     machines: remembering((past) => must(past[0], "this read at least")),
   },
@@ -76,12 +76,12 @@ export const oneWriterMutants: readonly Mutant[] = [
     machines: remembering((past) => must(past.at(past.length % 3 === 0 ? -3 : -1), "this read at least")),
   },
   {
-    bug: "one key is read as it was long ago, the others as they are",
+    bug: "reads of one key are always stale",
     ...{ rule: "E34", row: "single", breaks: "monotonic-writes", drags: stale },
     machines: remembering((past, { op }) => must(past.at(op.key === "x" ? 0 : -1), "this read at least")),
   },
   {
-    bug: "one session sees one key as it was long ago",
+    bug: "one session's reads of one key are always stale",
     ...{ rule: "E34", row: "single", breaks: "writes-follow-reads", drags: stale },
     machines: remembering((past, { op, session }) => {
       const isOld = op.key === "x" && session === "s0";
@@ -89,17 +89,17 @@ export const oneWriterMutants: readonly Mutant[] = [
     }),
   },
   {
-    bug: "a replica does not hear that its log has diverged",
+    bug: "a replica ignores notice that its log has diverged",
     ...{ rule: "E50", row: "async", breaks: "settles", drags: ["convergence", "loss-is-told"] },
     machines: misreading("diverged", () => null),
   },
   {
-    bug: "a site rewinds and says nothing of what it cuts off",
+    bug: "a site rewinds without reporting the discarded writes",
     ...{ rule: "E50", row: "async", breaks: "loss-is-told" },
     machines: sites((engine) => (input) => engine.step(input).filter((output) => !isDiscard(output))),
   },
   {
-    bug: "every reign has the same epoch",
+    bug: "every primary gets the same epoch",
     ...{ rule: "C47", row: "async", breaks: "one-acknowledging-primary" },
     drags: ["election-safety", "log-matching", "settles", "convergence", "accounted"],
     machines: coordinator(inOneEpoch),
@@ -128,7 +128,7 @@ export const oneWriterMutants: readonly Mutant[] = [
     })),
   },
   {
-    bug: "a primary looks at no lease and at no epoch",
+    bug: "a primary ignores leases and epochs",
     ...{ rule: "E22", row: "async", breaks: "split-brain" },
     machines: disobeying((cluster) => ({ ...cluster, fencing: [] })),
   },
@@ -142,7 +142,7 @@ export const oneWriterMutants: readonly Mutant[] = [
     ),
   },
   {
-    bug: "a primary takes any word of a standby as word that it has everything",
+    bug: "a primary treats any standby acknowledgement as covering its whole log",
     ...{ rule: "E61", row: "sync", breaks: "no-acked-loss", drags: stale, faults: ["isolate", "crash"] },
     machines: misreading("ack", (message, engine) => ({
       ...message,
@@ -177,7 +177,7 @@ export const oneWriterMutants: readonly Mutant[] = [
     })),
   },
   {
-    bug: "a replica answers the reads that are the primary's to answer",
+    bug: "a replica serves reads meant for the primary",
     ...{ rule: "E70", row: "sync", breaks: "linearizable", drags: stale },
     machines: disobeying((cluster) => ({ ...cluster, readFrom: "local" })),
   },

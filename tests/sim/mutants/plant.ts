@@ -8,25 +8,25 @@ import type { Machines } from "../../../lib/sim/pod";
 import type { Property } from "../../../lib/tools/invariants";
 import type { FaultKind } from "../../../lib/tools/swarm/faults";
 
-/** A bug, and the promise that it breaks. */
+/** An injected bug and the guarantee that it violates. */
 export type Mutant = {
-  /** What the faulty machine does, as a sentence without its subject. */
+  /** A description for the test title. */
   readonly bug: string;
   /** The rule of a SPEC.md that it breaks. */
   readonly rule: string;
-  /** The row of promises whose swarm, seeds and checks must find it. */
+  /** The guarantee row whose swarm, seeds and checks must catch it. */
   readonly row: string;
-  /** Given, only these go wrong: a bug that needs several at once is found sooner. */
+  /** Restricts the swarm's faults, so that a bug needing a combination is found sooner. */
   readonly faults?: readonly FaultKind[];
   readonly breaks: Property;
-  /** Other promises that such a bug cannot but break as well. */
+  /** Other guarantees that it may violate as a side effect. */
   readonly drags?: readonly Property[];
   readonly machines: Machines;
 };
 
 type Step = Engine["step"];
 
-/** Sites whose engine is `plant`ed with a bug; the coordinator is sound. `life` is one engine of one site. */
+/** Replaces each engine's `step`. The coordinator is unchanged. */
 export function sites(plant: (life: Engine) => Step): Machines {
   return {
     createCoordinator,
@@ -37,12 +37,12 @@ export function sites(plant: (life: Engine) => Step): Machines {
   };
 }
 
-/** A coordinator that is planted with a bug, under sound sites. */
+/** Wraps the coordinator. The engines are unchanged. */
 export function coordinator(plant: (machine: Coordinator) => Coordinator): Machines {
   return { createEngine, createCoordinator: () => plant(createCoordinator()) };
 }
 
-/** Sites that take each input for what `change` makes of it; null is not heard at all. */
+/** Rewrites each engine input. Null drops it. */
 export function mishearing(change: (input: EngineInput, engine: Engine) => EngineInput | null): Machines {
   return sites((engine) => (input) => {
     const heard = change(input, engine);
@@ -50,7 +50,7 @@ export function mishearing(change: (input: EngineInput, engine: Engine) => Engin
   });
 }
 
-/** Sites that take a message of one type from another site for what `change` makes of it. */
+/** Rewrites incoming peer messages of one type. Null drops the message. */
 export function misreading<Type extends SiteMessage["type"]>(
   type: Type,
   change: (message: SiteMessageOf<Type>, engine: Engine) => SiteMessage | null,
@@ -62,12 +62,12 @@ export function misreading<Type extends SiteMessage["type"]>(
   });
 }
 
-/** Sites that carry out what `change` makes of each output. */
+/** Rewrites each engine output. */
 export function misspeaking(change: (output: EngineOutput, engine: Engine) => EngineOutput): Machines {
   return sites((engine) => (input) => engine.step(input).map((output) => change(output, engine)));
 }
 
-/** Sites that do not do what the cluster is configured to do: they obey another configuration. */
+/** Makes the engines follow a different configuration from the coordinator's. */
 export function disobeying(change: (cluster: Cluster) => Cluster): Machines {
   return mishearing((input) => {
     if (input.type !== "coordination" || input.message.type !== "view") return input;
@@ -77,7 +77,7 @@ export function disobeying(change: (cluster: Cluster) => Cluster): Machines {
   });
 }
 
-/** Sites that act as if whatever they hand to the disk were on it at once. */
+/** Engines that treat every disk write as immediately durable. */
 export const hasty: Machines = sites((engine) => (input) => {
   const due = [...engine.step(input)];
   const done: EngineOutput[] = [];

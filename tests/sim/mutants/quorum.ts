@@ -2,12 +2,12 @@ import { disobeying, type Mutant, misreading } from "./plant";
 
 export const quorumMutants: readonly Mutant[] = [
   {
-    bug: "a read is answered by whoever answers first",
+    bug: "a read returns the first replica's response",
     ...{ rule: "E165", row: "quorum R+W>N", breaks: "regular" },
     machines: disobeying((cluster) => ({ ...cluster, quorum: { ...cluster.quorum, r: 1 } })),
   },
   {
-    bug: "an owner confirms what it throws away",
+    bug: "an owner acknowledges a write without storing it",
     ...{ rule: "E162", row: "quorum R+W>N", breaks: "regular" },
     machines: misreading("quorum-write", (message) =>
       message.request === null ? message : { ...message, versions: [] },

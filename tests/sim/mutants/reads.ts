@@ -7,8 +7,8 @@ type Client = Extract<EngineInput, { type: "client" }>;
 type Success = Extract<Outcome, { status: "ok" }>;
 
 /**
- * Sites that answer some reads from memory. `stale` is asked at every read that succeeds; what it gives is
- * answered, by what was read of that key before, oldest first, this time included.
+ * Engines that serve stale reads. `stale` picks each response from the key's successful reads so far, oldest first
+ * and including the current one.
  */
 export function remembering(stale: (past: readonly Success[], request: Client) => Success): Machines {
   return sites((engine) => {
