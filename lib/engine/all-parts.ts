@@ -9,7 +9,7 @@ import type { Parts } from "./parts";
 import { createQuorum } from "./quorum";
 import type { Engine, EngineIdentity } from "./types";
 
-/** Everything that an engine may be put together from. */
+/** Every mode and decider, loaded eagerly. */
 export const allParts: Parts = {
   modes: { log: createOneWriter, consensus: createConsensus, merge: createManyWriters, quorum: createQuorum },
   deciders: { votes: createVotes, peer: createPeer, swim: createSwim },

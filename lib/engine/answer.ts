@@ -48,8 +48,8 @@ export function isOpen(site: Site, request: Request): boolean {
 }
 
 /**
- * Gives the answer to whoever asked, once; a request that is no longer open is left alone. Where an
- * earlier primary was asked too, a refusal says nothing about what that one did.
+ * Completes an open request, at most once. If an earlier primary also received it, `fail` becomes `unknown`, since
+ * that primary may have applied it.
  */
 export function finish(site: Site, request: Request, answer: Outcome): void {
   if (!isOpen(site, request)) return;

@@ -82,7 +82,7 @@ export function createConsensus(site: Site): Mode {
     recovered() {
       flushTo(log, endOf(log));
       const { epoch } = state.ballot;
-      // It may have promised a primary just now not to vote for another one.
+      // Assume recent leader contact: before restarting, this site may have undertaken not to vote for another.
       if (epoch > 0) state.upstream = { site: null, sinceMono: site.now.mono, heardMono: site.now.mono };
     },
     copy: () => shownCopy(site, log),
@@ -149,20 +149,20 @@ function route(state: Consensus, request: Request): void {
     if (holdsBack(state)) hold(state, request);
     else passOn(state, request, outside);
   }
-  // Another site took this one for the primary. It hears who is, and asks there: a refusal from here would
-  // say nothing about what this site's log still holds of an earlier asking.
+  // Forwarded here by mistake. Drop it: the sender retries at the real leader, and a refusal would be wrong if an
+  // earlier attempt is still in this log.
   else site.requests.delete(request.key);
 }
 
 /**
- * Who passes on what it is asked for (`writeAt: forward`, as etcd does) keeps it while nobody leads: the client
- * is answered by the next primary, or never hears what became of it.
+ * With `writeAt: forward` (etcd), requests are queued while there is no leader, until one is elected or they time
+ * out.
  */
 function holdsBack({ site }: Consensus): boolean {
   return site.leadership.primary === null && site.view?.cluster.writeAt === "forward";
 }
 
-/** What this site's clients had asked an earlier primary for is this one's to decide now. */
+/** As the new leader, serves the requests this site had forwarded to earlier leaders. */
 function serveUnanswered(state: Consensus): void {
   if (state.stage.kind !== "primary") return;
   for (const { request } of takeUnanswered(state)) {
@@ -215,7 +215,7 @@ function isOfConsensus(message: SiteMessage): message is OfConsensus {
   return ofConsensus.has(message.type);
 }
 
-/** Whoever leads an older epoch is told so; a newer one is joined. */
+/** Handles a leader's message: rejects an older term, adopts a newer one. */
 function onPrimary(state: Consensus, from: SiteId, message: SiteMessageOf<"entries" | "copy">): void {
   const isCurrent = isOfThisEpoch(state, from, message.epoch);
   if (message.type === "copy") {
@@ -252,8 +252,8 @@ function tick(state: Consensus): void {
 }
 
 /**
- * A generation begins here, or this site has started again. The seed of a new one, or else its first
- * voter, asks for votes at once; the others wait, so that the first primary is not left to chance.
+ * Runs on a new generation or a restart. In a new generation the seed, or else the first voter, campaigns at once,
+ * which makes the first leader predictable.
  */
 function begin(state: Consensus, isNewHere: boolean): void {
   const { site, ballot } = state;

@@ -21,7 +21,7 @@ export function beat(site: Site, mode: Mode): void {
     incarnation: identity.incarnation,
     beat: beats.number,
     sentMono: site.now.mono,
-    // A draining view counts as obeyed once everything accepted before it is on disk.
+    // Report a draining view only once all earlier writes are durable.
     viewNumber: view.phase === "draining" && !isQuiet(site) ? view.number - 1 : view.number,
     epoch: site.leadership.epoch,
     generation: site.generation,
@@ -46,7 +46,7 @@ function configuredBy({ configuration }: Site): Configured | undefined {
 export function onBeatReply(site: Site, mode: Mode, reply: BeatReply): void {
   const { beats } = site;
   const sentMono = beats.sentMono.get(reply.beat);
-  // The echoed time tells an answer to this life's heartbeat from one to an earlier life's.
+  // The echoed time filters out replies meant for an earlier incarnation.
   if (sentMono !== reply.sentMono || reply.beat <= beats.lastAnswered) return;
   beats.lastAnswered = reply.beat;
   beats.lastAnsweredMono = site.now.mono;
@@ -62,7 +62,7 @@ export function onBeatReply(site: Site, mode: Mode, reply: BeatReply): void {
   mode.onRecorded(reply.beat, reply.syncSet);
 }
 
-/** A new reign, or doubt about the present one: nothing granted so far counts any more. */
+/** Invalidates all grants so far, on a new epoch or a challenge to this one. */
 export function voidGrants(site: Site, challengedBy: number | null): void {
   const { beats } = site;
   beats.grantsFrom = beats.number + 1;
@@ -73,12 +73,12 @@ export function voidGrants(site: Site, challengedBy: number | null): void {
   beats.challengedBy = challengedBy;
 }
 
-/** True when this site is named primary. It acts as one once that is granted to this life of it. */
+/** True if this site is named primary. It still needs a grant for this incarnation before it acts. */
 export function isNamedPrimary({ leadership, identity }: Site): boolean {
   return leadership.primary === identity.site;
 }
 
-/** True while this site is primary by the coordinator's word and nobody has claimed a newer epoch. */
+/** True if this site is named primary, holds an unchallenged grant and has finished preparing. */
 export function leads(site: Site): boolean {
   return isNamedPrimary(site) && site.beats.granted && site.preparing === null;
 }
@@ -95,13 +95,12 @@ export function hasLease(site: Site): boolean {
   return !fencing.includes("lease-tick") || site.beats.heldAtTick;
 }
 
-/** Between finding that a lease is over and having ended the reign: Patroni 3.0 took 250 ms to stop PostgreSQL. */
+/** Delay between noticing lease expiry and stepping down. Patroni 3.0 took 250 ms to stop PostgreSQL. */
 const demotionMs = 200;
 
 /**
- * A timer runs. With `lease-tick` this alone looks at the lease, and whoever finds it over needs a moment to
- * end the reign. So a site that stood still acts on what was true before, as a database does whose supervisor
- * stood still with it.
+ * Checks the lease on a timer. Under `lease-tick` this is the only check, so a paused site briefly acts on an expired
+ * lease, like a database paused together with its supervisor.
  */
 export function noteTick(site: Site): void {
   const { beats, now } = site;

@@ -32,7 +32,7 @@ function metaOf(site: Site): SiteMeta {
   return { ...meta, decided: { leadership, vote, configuration } };
 }
 
-/** Records writes that left this site's data and keeps them, the newest, until the student has seen them, each once. */
+/** Traces each discarded write once, and retains the newest until the student dismisses them. */
 export function noteDiscarded(site: Site, lost: readonly DiscardedWrite[]): void {
   const known = new Set(site.discarded.map(({ opId }) => opId));
   const news = lost.filter(({ opId }) => !known.has(opId));
@@ -42,20 +42,20 @@ export function noteDiscarded(site: Site, lost: readonly DiscardedWrite[]): void
   site.discarded = [...site.discarded, ...news].slice(-limits.discardedShown);
 }
 
-/** Records that this site holds what is in a copy: else those writes would seem lost with the disks that had them first. */
+/** Traces the writes received in a snapshot, which would otherwise appear lost with their original disks. */
 export function noteCopied(site: Site, from: SiteId, copy: Copy): void {
   const text = `${cityOf(site.identity.site)} has a full copy from ${cityOf(from)}.`;
   record(site, { kind: "note", text, holds: copy.kind === "merge" ? copy.seen : copy.shadow });
 }
 
-/** Why a write of this site is not in the copy that replaces its data (E52). */
+/** Discard reason for a write missing from the new generation's snapshot (E52). */
 export const notReceived = "The site that the new configuration started from had not received it.";
 
-/** Why a value that stood beside another does not go on with it (E57). */
+/** Discard reason for an unresolved sibling (E57). */
 export const notSettled =
   "Nobody had settled the values of this key, and the new configuration keeps one of them.";
 
-/** The writes that a copy shows, key by key. */
+/** Ids of the writes visible in a snapshot. */
 export function versionsIn(copy: Copy): readonly string[] {
   switch (copy.kind) {
     case "log":

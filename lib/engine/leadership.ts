@@ -15,10 +15,7 @@ export const nobodyLeads: Leadership = {
   reason: "Not yet heard from the coordinator.",
 };
 
-/**
- * What a site believes after a view: the view's word, or, where the sites decide, what it believed before.
- * Also there the view has the first word: of a new generation, and of sites that decide from now on.
- */
+/** Leadership after applying a view. Where the sites elect the primary, only the initial view overrides it. */
 export function leadershipAfter(view: View, believed: Leadership, before: View | null): Leadership {
   if (!isFirstWord(view, before) && isDecidedBySites(view.cluster)) return believed;
   return { epoch: view.epoch, primary: view.primary, reason: view.reason };
@@ -29,33 +26,27 @@ export function isFirstWord(view: View, before: View | null): boolean {
   return before?.generation !== view.generation || !isDecidedBySites(before.cluster);
 }
 
-/** True where the cluster was changed after the present reign had begun: the sites that decide owe a new epoch. */
+/** True if the configuration changed during this epoch, so the sites must start a new one. */
 export function owesEpoch(view: View | null, { epoch }: Leadership): boolean {
   return view !== null && view.phase === "serving" && view.change !== null && epoch <= view.change.above;
 }
 
-/**
- * True where a primary that restarts goes on by its own configuration, as Redis does: nothing but a monitor's
- * order ends its reign. With epochs as a fence it waits for a new one instead.
- */
+/** True if a restarted primary resumes its role, as Redis does. With epoch fencing it waits for a new epoch. */
 export function goesOnByMemory(view: View | null): boolean {
   const { mode, failover, fencing } = view?.cluster ?? { mode: "single", failover: "none", fencing: [] };
   return mode === "active-passive" && failover === "votes" && !fencing.includes("epoch");
 }
 
-/** What a site that decides for itself must not forget; journalled before anybody can rely on it. */
+/** Election state, journalled before any other site can rely on it. */
 export type Decided = {
   readonly leadership: Leadership;
-  /** A monitor's one vote an epoch. */
+  /** The monitor's latest vote; at most one per epoch. */
   readonly vote: { readonly epoch: number; readonly leader: SiteId } | null;
-  /** Whom a monitor takes for the primary; the site beside it may not have been told yet. */
+  /** The monitor's configuration, which its own site may not have applied yet. */
   readonly configuration: Leadership | null;
 };
 
-/**
- * True where `claim` replaces `believed`: the higher epoch wins everywhere. Of two primaries of one epoch,
- * which nothing but a missing majority can make, it is the first in the order of the sites.
- */
+/** The higher epoch wins. Ties, possible only without a majority rule, go to the earlier member. */
 export function outranks(claim: Leadership, believed: Leadership, members: readonly SiteId[]): boolean {
   if (claim.primary === null || claim.epoch !== believed.epoch) return claim.epoch > believed.epoch;
   if (believed.primary === null) return true;

@@ -61,7 +61,7 @@ export function createMachine(identity: EngineIdentity, parts: Parts): Engine {
     handle(shell, input);
     decide(site, decider, input, view);
     runLastly(site);
-    // A new role is told at once, unless the heartbeat that tells it has just gone out.
+    // Report a role change at once, unless this input already sent a heartbeat.
     if (settleRole(shell) && site.beats.number === beats && !site.left) beat(site, shell.mode);
     if (site.journalRecords > limits.logEntries) compact(site, shell.mode);
     holdToRules(input);
@@ -126,7 +126,7 @@ function handle(shell: Shell, input: EngineInput): void {
   }
 }
 
-/** What the sites settle among themselves goes on also while this one copies its data. */
+/** Drives elections and failure detection, which continue during a full sync. */
 function decide(site: Site, decider: Decider, input: EngineInput, before: View | null): void {
   if (site.view !== before) decider.onView(before);
   if (input.type === "message") decider.onMessage(input.from, input.message);
@@ -139,7 +139,7 @@ function onCoordination(shell: Shell, message: CoordinatorToSite): void {
   else if (message.viewNumber === shell.site.view?.number) shell.mode.rejoin?.();
 }
 
-/** Members of the view in force are heard; a spare site outside it may only forward to them. */
+/** Accepts messages from members only, except that spares may forward requests. */
 function onMessage(shell: Shell, from: SiteId, message: SiteMessage): void {
   const { site, mode, rebuild } = shell;
   if (message.type === "forward") {
@@ -187,7 +187,7 @@ function onPersisted({ site, mode }: Shell, seq: number): void {
   openGates(site, seq);
   const records = site.persistedRecords - before;
   if (records > 0) record(site, { kind: "persist", position: mode.position(), records });
-  // Whoever drains the cluster waits to hear that everything accepted here is on disk.
+  // A drain is waiting to learn that all accepted writes are durable.
   if (site.view?.phase === "draining" && isQuiet(site) && records > 0) beat(site, mode);
 }
 
@@ -209,7 +209,7 @@ function leave({ site, mode }: Shell): void {
   site.left = true;
 }
 
-/** Rebuilds the site from its journal. Whatever it was before, it acts as primary of nothing yet. */
+/** Rebuilds the site from its journal, without any grant to act as primary. */
 function recover(shell: Shell, journal: readonly JournalRecord[]): void {
   const { site } = shell;
   for (const record of journal) {
@@ -230,7 +230,7 @@ function recover(shell: Shell, journal: readonly JournalRecord[]): void {
   }
   site.blank = journal.length === 0;
   site.epochAtStart = site.epochSeen;
-  // An earlier life that came to an epoch after the change, with its data, has said it.
+  // An earlier incarnation that reached a later epoch in this generation has already traced the change.
   const above = site.view?.change?.above ?? null;
   const hadCome = site.generation === site.view?.generation && site.epochSeen > (above ?? 0);
   site.changeSaid = hadCome ? above : null;
@@ -238,7 +238,7 @@ function recover(shell: Shell, journal: readonly JournalRecord[]): void {
   shell.mode.recovered();
 }
 
-/** Where the sites decide, what was decided is remembered; that this site is primary, only where memory is enough. */
+/** Restores election state. The site's own primary role is restored only if `resumesAfterRestart`. */
 function recoverLeadership(site: Site, { view, decided }: SiteMeta): void {
   if (view === null) return;
   if (decided === undefined || !isDecidedBySites(view.cluster)) {
@@ -255,8 +255,8 @@ function recoverLeadership(site: Site, { view, decided }: SiteMeta): void {
 }
 
 /**
- * Plain data for people and tests, copied out of the engine. What the rules beside the one that serves make of the data
- * takes long to put together, and few look at it: that is read when it is looked at, as it is then.
+ * Plain data for the interface and tests. The getters are expensive and rarely used, so they reflect the state when
+ * read.
  */
 function snapshotOf(shell: Shell, monitor: EngineSnapshot["monitor"]): EngineSnapshot {
   const { site, mode, rebuild } = shell;
@@ -273,7 +273,7 @@ function snapshotOf(shell: Shell, monitor: EngineSnapshot["monitor"]): EngineSna
     lagOps: held.lagOps,
     leaseUntilMono: role === "primary" || role === "fenced" ? site.beats.leaseUntil : null,
     syncSet: held.syncSet,
-    // What a rebuilding site or a spare still has on its disk belongs to another time.
+    // The data on a spare or a rebuilding site is out of date.
     keys: rebuild === null && isMember(site) ? held.keys : noKeys,
     get merges() {
       return held.merges;
@@ -298,7 +298,7 @@ function snapshotOf(shell: Shell, monitor: EngineSnapshot["monitor"]): EngineSna
 
 const noKeys: Readonly<Record<string, KeyState>> = {};
 
-/** The reasons that no mode needs to know of. */
+/** Mode-independent reasons for refusing writes. */
 function cannotWrite({ site, rebuild }: Shell): string | null {
   if (site.left) return "This tab has been closed.";
   if (site.view === null) return "This site has not yet heard from the coordinator.";

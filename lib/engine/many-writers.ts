@@ -35,7 +35,6 @@ import { siteRules } from "./rules";
 import { isFirstLife, note, persist, type Site, setTimer, whenDurable } from "./site";
 import type { JournalRecord, Request } from "./types";
 
-/** The mode's working parts. */
 type ManyWritersParts = {
   readonly site: Site;
   readonly held: Held;
@@ -51,8 +50,8 @@ type ManyWritersParts = {
 };
 
 /**
- * Active-active (SPEC.md, rules M): every site takes writes, answers from its own data, tells the others
- * and repairs what they missed. No lease and no coordinator is needed for any of it.
+ * Active-active replication (SPEC.md, rules M). Every site serves reads and writes locally, broadcasts its writes and
+ * runs anti-entropy. It needs no lease or coordinator.
  */
 export function createManyWriters(site: Site): Mode {
   const held = emptyHeld(site, site.identity.incarnation);
@@ -74,7 +73,7 @@ export function createManyWriters(site: Site): Mode {
     rights: createRights(site, held, outbox, (request, op) => write(parts, request, op)),
     sessions: createSessions(site, held),
   };
-  /** The journal is read to its end first: the life it names must be known before anything is taken in. */
+  /** Buffered, because the disk's incarnation must be known before any record is applied. */
   const replayed: JournalRecord[] = [];
 
   return {
@@ -101,7 +100,7 @@ export function createManyWriters(site: Site): Mode {
     replay: (record) => replayed.push(record),
     recovered() {
       recover(parts, replayed.splice(0));
-      // It may have told of all that it finds on its disk.
+      // Anything on disk may already have been advertised to peers.
       held.store.tell();
     },
     copy: () => ({ ...held.store.copy(), ...bounded(stamps.bound()) }),
@@ -132,7 +131,7 @@ export function createManyWriters(site: Site): Mode {
   };
 }
 
-/** Whoever starts from a copy here must not stamp lower than what has been forgotten here. */
+/** A site starting from this snapshot must not timestamp writes below purged tombstones. */
 function bounded(stampsFrom: number | null): { readonly stampsFrom?: number } {
   return stampsFrom === null ? {} : { stampsFrom };
 }
@@ -144,7 +143,7 @@ function emptyHeld(at: Site, life: number): Held {
   return { store, rule: ruleOf(view), life, isNew: isReplaced(at), forgotten: new Map(), told: new Map() };
 }
 
-/** True where this site had a disk before, and others may have forgotten deletions because it had seen them. */
+/** True if this site lost a disk whose acknowledgements may have let others purge tombstones. */
 function isReplaced(site: Site): boolean {
   const { blank, view } = site;
   return blank && !isFirstLife(site) && view?.cluster.repair.tombstoneMs === "stable";
@@ -158,19 +157,19 @@ function onRequest(parts: ManyWritersParts, request: Request): void {
     parts.sessions.admit(request, () => (op.f === "get" ? read(parts, request) : write(parts, request, op)));
 }
 
-/** Answers from this site's own data; what a crash could still take back is not shown to anybody. */
+/** Serves a read locally, once the local writes it saw are durable. */
 function read({ site, held, outbox, sessions }: ManyWritersParts, request: Request): void {
   const { op } = request;
   const { value, version } = held.store.read(held.rule, op.key);
   const context = held.store.context(op.key);
   const mark = sessions.mark(held.store.seen);
   const answer = () => finish(site, request, okHere(site, value, version, { context, ...mark }));
-  // With a mark the session may come to rest on any write that is here.
+  // A session mark may depend on any write held here.
   if (outbox.mayVanish(op.key) || mark.mark !== undefined) whenDurable(site, answer);
   else answer();
 }
 
-/** Accepts a write here; its answer and its copies to the others leave once it is on this site's disk. */
+/** Accepts a write, then acknowledges and broadcasts it once it is durable. */
 function write(parts: ManyWritersParts, request: Request, op: WriteOperation): void {
   const { site, held, outbox, rights, sessions, offset, stamps } = parts;
   const { opId, session, token } = request;
@@ -209,14 +208,13 @@ function write(parts: ManyWritersParts, request: Request, op: WriteOperation): v
   warnOfSiblings(site, held, op.key);
 }
 
-/** A revision tree tells a writer the revision that it made, as CouchDB does; it may build upon that. */
+/** Under `revision-tree` the writer receives its new revision to build on, as in CouchDB. */
 function contextAfter({ held }: ManyWritersParts, { token: { context } }: Request, seq: number) {
   if (held.rule !== "revision-tree") return {};
   const known = context === undefined || context === "held" ? {} : context;
   return { context: { ...known, [held.store.stream]: seq } };
 }
 
-/** `told` is what the session learns besides. */
 function okHere(site: Site, value: Json, version: string | null, told: object): Outcome {
   const { epoch } = site.leadership;
   return { status: "ok", value, version, servedBy: site.identity.site, epoch, ...told };
@@ -230,7 +228,7 @@ function warnOfSiblings(site: Site, held: Held, key: string): void {
     note(site, `The key "${key}" now holds ${count} values side by side, and nobody has settled them.`);
 }
 
-/** One-writer messages that are still under way after a change of mode mean nothing here. */
+/** Ignores messages still in flight from another mode or generation. */
 function onMessage(parts: ManyWritersParts, from: SiteId, message: SiteMessage): void {
   const { site, repair, intake, rights, sessions, offset, newcomer } = parts;
   if (!("generation" in message) || message.generation !== site.generation) return;
@@ -245,16 +243,16 @@ function onMessage(parts: ManyWritersParts, from: SiteId, message: SiteMessage):
   sessions.retry();
 }
 
-/** A peer's log no longer reached back to what is missing here, so it sent everything it has. */
+/** Merges a full snapshot, sent when the peer's log no longer covers the missing writes. */
 function mergeCopy({ site, held, offset }: ManyWritersParts, from: SiteId, copy: Copy): void {
-  // One from the future is asked for again, until the clock here has come that far.
+  // A snapshot too far in the future is requested again until the local clock catches up.
   if (copy.kind !== "merge" || !offset.isNear(copy.hlc)) return;
   const refusal = mergeIn(site, held, from, copy);
   if (refusal !== null) note(site, `Refused a copy from ${refusedFrom(from, refusal)}.`);
   else persist(site, [{ type: "copy", copy, generation: site.generation }]);
 }
 
-/** Compares notes with everybody, now and again after `antiEntropyMs`. */
+/** Runs one anti-entropy round and schedules the next. */
 function antiEntropy({ site, repair, forgetting, newcomer }: ManyWritersParts): void {
   if (site.view === null) return;
   newcomer.look();
@@ -285,7 +283,7 @@ function install({ site, held, stamps }: ManyWritersParts, copy: Copy): void {
   if (refusal !== null) note(site, `Could not read the copy: ${refusal}.`);
 }
 
-/** How much is held: the number of writes seen. There is no one log here that it could be a place in. */
+/** With no single log, the number of writes seen stands in for a position. */
 function positionOf({ site, held }: ManyWritersParts) {
   const lsn = Object.values(held.store.seen()).reduce((sum, n) => sum + n, 0);
   return { epoch: site.leadership.epoch, lsn };
@@ -311,7 +309,7 @@ function snapshotOf({ held: { store, rule }, forgetting, newcomer }: ManyWriters
   };
 }
 
-/** Looks at what a site has merged, after each of its inputs. */
+/** Asserts after each input that the version vector and the HLC never regress. */
 function createMergeRules(held: Held): () => void {
   let merged: Vector = {};
   let clock = zeroHlc;

@@ -14,7 +14,7 @@ export type ModeKind = Copy["kind"];
 export type Portable = {
   readonly keys: readonly StoredKey[];
   readonly shadow: Vector;
-  /** What this form has no place for. */
+  /** Writes that this form cannot represent. */
   readonly lost: readonly DiscardedWrite[];
 };
 
@@ -32,14 +32,13 @@ export type ModeSnapshot = Pick<
   Partial<Pick<EngineSnapshot, "diverged" | "degraded" | "owed" | "tombstones" | "versions">>;
 
 /**
- * How a site replicates: one writer (`log` copies), many (`merge` copies), one that a majority elects
- * (`consensus` copies), or quorums of the sites that hold a key (`quorum` copies). The shell owns views,
- * generations, heartbeats, the lease and the journal's order; a mode owns the data and its messages.
- * A mode acts through its `Site`, and while the site is rebuilding it is given no input.
+ * A replication strategy: primary-replica (`log`), active-active (`merge`), Raft (`consensus`) or leaderless
+ * (`quorum`). The shell owns views, generations, heartbeats, the lease and journal order; a mode owns the data and
+ * its messages. It acts through its `Site` and gets no input during a full sync.
  */
 export type Mode = {
   readonly kind: ModeKind;
-  /** A valid operation that is due an answer by `finish`, from a client here or (one writer) another site. */
+  /** Handles a validated request, local or forwarded, to be completed with `finish`. */
   readonly onRequest: (request: Request) => void;
   readonly onMessage: (from: SiteId, message: SiteMessage) => void;
   readonly onLink: (peer: SiteId, up: boolean) => void;
@@ -49,13 +48,13 @@ export type Mode = {
   readonly onView: (before: View | null) => void;
   /** The coordinator has answered heartbeat `beat`: this sync set is recorded there. */
   readonly onRecorded: (beat: number, syncSet: readonly SiteId[]) => void;
-  /** One writer: the operator lets a site that stays out of the cluster give up what only it has. */
+  /** Primary-replica: lets a diverged site discard its extra writes and rejoin. */
   readonly rejoin?: () => void;
   /** At start: one record of the journal, oldest first. `meta` records never come here. */
   readonly replay: (record: JournalRecord) => void;
   /** At start: every record has been replayed. */
   readonly recovered: () => void;
-  /** Everything held here, for a site that must start from it. */
+  /** A snapshot for a full sync. */
   readonly copy: () => Copy;
   /** Replaces everything held here. The caller then journals `journal()`. */
   readonly install: (copy: Copy) => void;
@@ -74,6 +73,6 @@ export type Mode = {
   readonly lostTo: (copy: Copy) => readonly DiscardedWrite[];
   readonly snapshot: () => ModeSnapshot;
   readonly dataDigest: () => string;
-  /** Asserts what the rules say of the data, after every input. */
+  /** Runs after every input. */
   readonly holdToRules: () => void;
 };

@@ -107,7 +107,7 @@ export function createOneWriter(site: Site): Mode {
   return mode;
 }
 
-/** Where the sites decide, no answer of the coordinator is awaited: a reign begins, and a set counts, at once. */
+/** Where the sites elect the primary, epochs and sync sets take effect without the coordinator's reply. */
 function recordAlone(writer: OneWriter, mode: Mode): void {
   const { site } = writer;
   if (site.view === null || !isDecidedBySites(site.view.cluster)) return;
@@ -138,7 +138,7 @@ function isOfReplication(message: SiteMessage): message is ReplicationMessage {
   return ofReplication.has(message.type);
 }
 
-/** Only messages of the epoch and the generation in force are obeyed. */
+/** Processes only messages of the current epoch and generation. */
 function onReplication(writer: OneWriter, mode: Mode, from: SiteId, message: ReplicationMessage): void {
   const { site } = writer;
   const { epoch } = site.leadership;
@@ -220,7 +220,7 @@ function onView(writer: OneWriter, before: View | null): void {
   if (!isSameReign) {
     endReign(writer);
     prepareReign(writer);
-    // What was inherited from earlier reigns is history: there is nobody left to wait for.
+    // Entries inherited from earlier epochs need no replica's acknowledgement.
     showWhenDurable(writer);
   }
   const children = childrenOf(site);
@@ -236,12 +236,12 @@ function onView(writer: OneWriter, before: View | null): void {
   acknowledge(writer);
 }
 
-/** What an acknowledgement means under this view: what was acknowledged under another counts for nothing here. */
+/** A comparison key for the acknowledgement guarantee. A change invalidates the sync set. */
 function promiseOf({ cluster: { mode, ack, sync } }: View): string {
   return `${mode} ${ack} ${sync.rule} ${sync.count}`;
 }
 
-/** How far this site says that its log reaches: what is on disk, or all of it where an acknowledgement means no more. */
+/** The flushed position, or the received one on a replica whose acknowledgements mean only receipt. */
 function claim({ site, log }: OneWriter): Position {
   return stageOf(site) === "received" && !isNamedPrimary(site) ? endOf(log) : log.flushed;
 }
@@ -306,7 +306,7 @@ function route(writer: OneWriter, request: Request): void {
   else passOn(writer, request, null);
 }
 
-/** What this site's clients had asked an earlier primary for is this one's to decide now. */
+/** As the new primary, serves the requests this site had forwarded to earlier ones. */
 function serveUnanswered(writer: OneWriter): void {
   for (const { request } of takeUnanswered(writer)) {
     noteAsked(writer, request);

@@ -1,22 +1,22 @@
 import type { SiteId } from "../protocol/ids";
 import { peersOf, type Site } from "./site";
 
-/** With up to so many others a site compares notes with all of them in each round. */
+/** With up to this many peers, every anti-entropy round includes all of them. */
 const allAtOnce = 11;
-/** In a larger pod it does so with this many: all with all would fill the Wi-Fi of a class while nobody writes. */
+/** Fan-out in larger pods, where all-to-all digests would saturate classroom Wi-Fi even when idle. */
 const perRound = 4;
 
-/** After so many rounds a site has compared notes with everybody. */
+/** Rounds needed to contact every peer. */
 export function roundsForAll(site: Site): number {
   const { length } = peersOf(site);
   return length <= allAtOnce ? 1 : Math.ceil(length / perRound);
 }
 
-/** With whom a site compares notes, and when. In a large pod news travels by gossip (Demers et al., 1987). */
+/** Chooses anti-entropy partners. Large pods rely on gossip (Demers et al., 1987). */
 export type Partners = {
-  /** Those of the next round: one after the other all have their turn, and each site is chosen equally often. */
+  /** The next round's partners, in even rotation. */
   readonly next: () => readonly SiteId[];
-  /** Whether a link that has just come up is used at once. Where many do, a few are enough. */
+  /** Whether to sync at once over a new link. Sampled in large pods. */
   readonly greets: () => boolean;
 };
 

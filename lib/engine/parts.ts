@@ -6,12 +6,12 @@ import type { Site } from "./site";
 import type { Shell } from "./standing";
 import type { JournalRecord, Part } from "./types";
 
-/** How sites settle who is primary, or watch each other, among themselves. */
+/** Election and failure detection protocols that run on the sites. */
 export type DeciderKind = "votes" | "peer" | "swim";
 
 /**
- * What an engine is put together from. A page loads only the parts that its cluster needs; whoever
- * drives an engine sees to it that they are there before the view or the journal that asks for them.
+ * The engine's loadable modules. A page loads only those its cluster needs; the host must load them before delivering
+ * a view or journal that requires them.
  */
 export type Parts = {
   /** `log` is what every engine begins with. */
@@ -38,7 +38,7 @@ export function modeKindOf(cluster: Cluster): ModeKind {
   return isCertified(cluster) ? "consensus" : modeKinds[cluster.mode];
 }
 
-/** What a cluster has decided or watched on its sites. */
+/** The protocols that this cluster runs on its sites. */
 export function deciderKindsOf({ mode, failover, detector }: Cluster): readonly DeciderKind[] {
   if (mode !== "active-passive") return mode !== "single" && detector.kind === "swim" ? ["swim"] : [];
   const decider: readonly DeciderKind[] = failover === "votes" || failover === "peer" ? [failover] : [];

@@ -31,14 +31,13 @@ import { siteRules } from "./rules";
 import { note, type Site, send, setTimer, whenDurable } from "./site";
 import type { DiscardedWrite, JournalRecord } from "./types";
 
-/** The mode's working parts. */
 type QuorumParts = RequestCoordinator & {
   readonly site: Site;
   readonly antiEntropy: AntiEntropy;
   readonly tombstones: Tombstones;
 };
 
-/** The stamp of what was there before the cluster was leaderless: any write wins over it. */
+/** Timestamp of data inherited from another mode. Any write wins over it. */
 const beginning = -(2 ** 52);
 
 /**
@@ -59,7 +58,7 @@ export function createQuorum(site: Site): Mode {
     antiEntropy: createAntiEntropy(state),
     tombstones: createTombstones(state, post, hints, reach),
   };
-  /** The life that the journal names must be known before anything else of it is read. */
+  /** Buffered until the whole journal has been read. */
   const replayed: JournalRecord[] = [];
   let { lastStamp } = state;
 
@@ -125,7 +124,7 @@ function onMessage(parts: QuorumParts, from: SiteId, message: SiteMessage): void
       tombstones.onForget(message);
       return;
     default:
-      // A ping has been heard; messages of other modes that are still under way mean nothing here.
+      // Pings need nothing more, and messages from other modes are ignored.
       return;
   }
 }
@@ -157,7 +156,7 @@ function isForged(state: Quorum, { stream, shadow }: Version): boolean {
 function onRead({ site, state }: QuorumParts, from: SiteId, message: SiteMessageOf<"quorum-read">): void {
   const { key, request, generation } = message;
   const versions = [...versionsHere(state, key)];
-  // What a crash here could still take back is not shown to anybody.
+  // Reply only with durable versions.
   whenDurable(site, () =>
     send(site, from, { type: "quorum-value", generation, request, versions }, "stream"),
   );
@@ -177,7 +176,7 @@ function onTimer(parts: QuorumParts, id: "resend" | "anti-entropy" | "apply" | "
   setTimer(site, "anti-entropy", site.view.cluster.repair.antiEntropyMs);
 }
 
-/** Members or owners may have changed: what no longer belongs here is handed over, what does is taken in. */
+/** Rebalances after a view change: hands off keys no longer owned and adopts newly owned ones. */
 function onView(parts: QuorumParts): void {
   const { site, state, hints } = parts;
   if (site.view === null) return;
@@ -233,7 +232,7 @@ function replay({ state, hints }: Pick<QuorumParts, "state" | "hints">, record: 
   for (const to of owed) hints.owe(to, version, guest);
 }
 
-/** Brings a version back that was on this disk, or in a copy: nothing of it is news to a trace. */
+/** Restores a version from the journal or a snapshot, without tracing it. */
 function restore(state: Quorum, version: Version): void {
   const before = state.held.get(version.key) ?? none;
   const after = join(state.rule, before, [version]);
@@ -266,7 +265,7 @@ function keysOf({ held, guests, rule }: Quorum): Portable["keys"] {
   });
 }
 
-/** What there was before is older than any write. */
+/** Imports another mode's data as older than any write. */
 function adopt(state: Quorum, { keys, shadow }: Parameters<Mode["adopt"]>[0]): void {
   const { site } = state;
   for (const { key, type, value, version } of keys) {
@@ -302,7 +301,7 @@ function positionOf(site: Site) {
   return { epoch: site.leadership.epoch, lsn };
 }
 
-/** This site's own writes that a copy about to replace everything does not contain. */
+/** This site's own writes that the incoming snapshot lacks. */
 function lostTo(state: Quorum, copy: Copy): readonly DiscardedWrite[] {
   const { held, site } = state;
   const past = copy.kind === "merge" ? copy.past : copy.shadow;
@@ -314,7 +313,7 @@ function lostTo(state: Quorum, copy: Copy): readonly DiscardedWrite[] {
   return [...discarded(site, unreceived, notReceived), ...beside.filter(({ opId }) => !told.has(opId))];
 }
 
-/** The values held here that have no place in a mode that keeps one of each key. */
+/** Siblings that are lost on switching to a single-value mode. */
 function lostBeside(
   { site, held, rule }: Quorum,
   isLost: (version: Version) => boolean = () => true,

@@ -44,7 +44,7 @@ export function openForwarded(shell: Shell, from: SiteId, message: SiteMessageOf
   const key = `${from}/${number}`;
   const answered = site.answered.get(key);
   if (answered !== undefined) {
-    // What an earlier reign answered may not have survived it: then the first answer was the last.
+    // A result from an earlier epoch may have been lost in the failover, so it is not repeated.
     if (answered.epoch === site.leadership.epoch) replyToSite(site, asker, opId, answered);
     return;
   }
@@ -57,9 +57,8 @@ export function openForwarded(shell: Shell, from: SiteId, message: SiteMessageOf
 }
 
 /**
- * Only whoever would remember a request may answer it: of the reign that this life leads, or of a time
- * when it was here, with this generation of the data, and did not lead. Any other is left to be repeated,
- * or to its deadline.
+ * True if this incarnation would remember an earlier attempt: it leads that epoch, or was running in it, in this
+ * generation, without leading. Other requests are dropped, to be retried or to time out.
  */
 function isFirstSeenHere(site: Site, epoch: number): boolean {
   const { view, leadership } = site;
@@ -68,7 +67,7 @@ function isFirstSeenHere(site: Site, epoch: number): boolean {
   return epoch > site.epochAtStart;
 }
 
-/** The client's patience is over. */
+/** Times out a client request. */
 export function onDeadline({ site }: Shell, opId: string): void {
   const request = site.requests.get(opId);
   if (request === undefined) return;

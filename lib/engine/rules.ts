@@ -9,8 +9,8 @@ import type { Site } from "./site";
 import type { EngineInput } from "./types";
 
 /**
- * What holds of every site after every input, whoever wrote the mode that handled it. A rule that does not
- * hold is a bug of ours: the host stops the site with this sentence, before anything of that input gets out.
+ * Invariants of every site in every mode. A violation is an engine bug: the host stops the site with this message
+ * before any output of that input is released.
  */
 export const siteRules = {
   epochs: "The highest epoch that a site knows never falls.",
@@ -30,17 +30,17 @@ export const siteRules = {
   versions: "What quorums hold of a key gives way only to what is newer.",
 } as const;
 
-/** What the site was when it was last looked at. */
+/** State at the previous check. */
 type Past = {
   epochSeen: number;
   view: View | null;
   generation: number;
   shadow: Vector;
-  /** Whom this site owes an answer. */
+  /** Client requests awaiting a reply. */
   readonly asked: Set<OpId>;
 };
 
-/** Looks at one life of a site after each of its inputs. Its first one may find anything on the disk. */
+/** Returns a check to run after each input of one incarnation. Recovery may start from any state. */
 export function createSiteRules(site: Site): (input: EngineInput) => void {
   const past: Past = { epochSeen: 0, view: null, generation: 0, shadow: {}, asked: new Set() };
   return (input) => {
@@ -58,7 +58,7 @@ export function createSiteRules(site: Site): (input: EngineInput) => void {
   };
 }
 
-/** A copy replaces what is held here, and what was seen with it. */
+/** The shadow vector only grows, unless a snapshot or a new generation replaces it. */
 function isStillSeen({ shadow, generation }: Past, site: Site, input: EngineInput): boolean {
   if (generation !== site.generation || isCopy(input)) return true;
   return covers(site.shadow, shadow);
@@ -78,12 +78,12 @@ function mayReign(site: Site): boolean {
   return isNamedPrimary(site) || !isLedByOne(site);
 }
 
-/** True where this site may say now that a write is done, for what another site says it only passes on. */
+/** True if this site may acknowledge a write. Relaying another site's acknowledgement is always allowed. */
 export function mayAcknowledge(site: Site, servedBy: string): boolean {
   return !isLedByOne(site) || servedBy !== site.identity.site || mayAct(site);
 }
 
-/** One writer by the word of whoever decides that; under consensus the log itself does. */
+/** True in primary-replica modes. Consensus enforces its single writer through the log. */
 function isLedByOne({ view }: Site): boolean {
   return view !== null && modeKindOf(view.cluster) === "log";
 }

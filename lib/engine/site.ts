@@ -21,7 +21,7 @@ import type {
 /** What runs once everything persisted before it is on disk. */
 type Gate = { readonly seq: number; readonly run: () => void };
 
-/** What this site has told the coordinator, and what it was granted. Only `heartbeat.ts` changes it. */
+/** Heartbeat, grant and lease state. */
 export type Beats = {
   /** Number of the last heartbeat sent in this incarnation. */
   number: number;
@@ -29,15 +29,15 @@ export type Beats = {
   readonly sentMono: Map<number, number>;
   lastAnswered: number;
   lastAnsweredMono: number | null;
-  /** Grants for lower heartbeats are void: they belong to an earlier reign, or precede a challenge. */
+  /** Grants for earlier heartbeats are void: they predate this epoch or a challenge. */
   grantsFrom: number;
-  /** True once the coordinator has granted the present reign to this incarnation. */
+  /** True once this incarnation has been granted the current epoch. */
   granted: boolean;
   /** Monotonic time at which the lease ends; null when there is none. */
   leaseUntil: number | null;
-  /** Whether the lease held when a timer, or a grant, last looked; all that `lease-tick` goes by. */
+  /** Whether the lease held at the last timer or grant. `lease-tick` uses only this. */
   heldAtTick: boolean;
-  /** When it was found to be over. */
+  /** When lease expiry was noticed. */
   lapsedMono: number | null;
   /** A newer epoch that another site claims to know; fences until the coordinator grants again. */
   challengedBy: number | null;
@@ -52,37 +52,37 @@ export type Site = {
   readonly random: Random;
   /** The time of the input being handled. */
   now: Now;
-  /** The view in force: the one with the highest number ever heard from the coordinator. */
+  /** The highest-numbered view applied. */
   view: View | null;
-  /** Who is primary as far as this site may believe: by the view, or as the sites have settled it. */
+  /** The primary according to the view, or to the sites' own election. */
   leadership: Leadership;
   /** A monitor's last vote and configuration (`failover: votes`). */
   vote: Decided["vote"];
   configuration: Leadership | null;
   /** What this site has found out about the others, for the coordinator (`swim`, `monitors`). */
   peers: readonly PeerBelief[];
-  /** The kind of data held here; below `view.generation` this site is rebuilding. */
+  /** Generation of the local data. Below `view.generation`, the site is rebuilding. */
   generation: number;
-  /** The epoch in which this life came to that generation: what was asked of it before was about other data. */
+  /** The epoch in which this incarnation entered that generation. Earlier requests concern other data. */
   generationSince: number;
-  /** True until this disk has held data of any generation, and of a spare: it has nothing to seed others with. */
+  /** True for an unused disk or a spare, neither of which can seed others. */
   blank: boolean;
-  /** The highest epoch heard from the coordinator. */
+  /** The highest known epoch. */
   epochSeen: number;
-  /** The highest epoch in the journal at start: reigns up to it belong to an earlier life of this site. */
+  /** The highest epoch at start. Epochs up to it belong to an earlier incarnation. */
   epochAtStart: number;
   /** Observer-only: every write this site has seen in this generation, and has numbered itself. */
   shadow: Vector;
-  /** The reigns of the log held here, oldest first; empty in many-writer modes. */
+  /** The primaries' tenures in this log, oldest first. Primary-replica only. */
   history: readonly Reign[];
-  /** The change of the cluster that this site has said, by the epoch above which it was made; null before any. */
+  /** `change.above` of the last configuration change traced, or null. */
   changeSaid: number | null;
   /** The role and epoch last recorded; null before the first. */
   role: { readonly role: Role; readonly epoch: number } | null;
   hidden: boolean;
   /** How many entries a second this site can apply, as injected; null is without a limit. */
   applyPerSec: number | null;
-  /** A view that a primary acts against until its reign is ended; only with `lease-tick`. */
+  /** `lease-tick` only: a demoting view, deferred until the primary notices that its lease has expired. */
   unheard: View | null;
   /** Why this site, although named primary, must not act yet; null where nothing keeps it. */
   preparing: string | null;
@@ -93,9 +93,9 @@ export type Site = {
   readonly requests: Map<string, Request>;
   /** Number of the last request forwarded by this incarnation, under whatever mode: no number comes twice. */
   lastRequest: number;
-  /** What was answered to other sites' requests, so that a repeat is not carried out again. Bounded. */
+  /** Bounded cache of outcomes, to deduplicate forwarded writes. */
   readonly answered: Map<string, Outcome>;
-  /** Members that want a copy of a generation which this site has not come to yet. */
+  /** Members awaiting a snapshot of a generation that this site has not reached yet. */
   readonly copyAskers: Set<SiteId>;
   /** Writes held here once that the surviving history does not have, oldest first. Bounded. */
   discarded: readonly DiscardedWrite[];
@@ -105,7 +105,7 @@ export type Site = {
   persistSeq: number;
   persistedSeq: number;
   gates: Gate[];
-  /** What is done once when the input has been handled. */
+  /** Callbacks queued by `atEnd`. */
   readonly lastly: Set<() => void>;
   /** Records known to be on disk, counted for the trace. */
   persistedRecords: number;
@@ -116,7 +116,7 @@ export type Site = {
 /** Numbers of one incarnation's requests; the next incarnation starts above them. */
 const requestsPerIncarnation = 1_000_000_000;
 
-/** A site that knows nothing yet. Its lives are counted within the run, so that a recorded one meets the same luck again. */
+/** Creates an empty site. The random stream counts incarnations from the start of the run, so replays match. */
 export function createSite(identity: EngineIdentity): Site {
   const { site, seed, incarnation, firstLife = 1 } = identity;
   return {
@@ -170,7 +170,7 @@ export function createSite(identity: EngineIdentity): Site {
   };
 }
 
-/** True for a site that has not lived in this pod before: no disk of it can be lost, and nothing forgotten. */
+/** True for the site's first incarnation in this pod, which cannot have lost a disk. */
 export function isFirstLife({ identity: { incarnation, firstLife = 1 } }: Site): boolean {
   return incarnation === firstLife;
 }
@@ -253,7 +253,7 @@ export function isMember(site: Site): boolean {
   return site.view?.members.includes(site.identity.site) ?? false;
 }
 
-/** How long a copy may be on its way before it is asked for again, in ms: it may be megabytes. */
+/** Retry timeout for a snapshot transfer, which may be megabytes. */
 export function copyPatienceMs(site: Site): number {
   return 3 * (site.view?.cluster.detector.timeoutMs ?? 0);
 }

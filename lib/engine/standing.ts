@@ -4,14 +4,14 @@ import { cityOf } from "../protocol/words";
 import type { Mode, ModeKind, RoleStanding } from "./mode";
 import { record, type Site } from "./site";
 
-/** A copy that this site needs before it can serve: who was asked, the latest last, and when. */
+/** A pending full sync: the sites asked so far, the latest one, and when. */
 type Rebuild = {
   readonly asked: readonly SiteId[];
   readonly source: SiteId;
   readonly askedMono: number;
 };
 
-/** The site, the mode that holds its data now, and the copy it is waiting for, if any. */
+/** The mode-independent container: the site, its current mode and any pending full sync. */
 export type Shell = {
   readonly site: Site;
   /** An empty mode of one kind. */
@@ -46,10 +46,7 @@ export function settleRole(shell: Shell): boolean {
   return true;
 }
 
-/**
- * The change of the cluster that a site in an epoch after it has not said yet. On its way there
- * (`candidate`, `rebuilding`) it says why it is on its way.
- */
+/** A configuration change in effect but not yet traced. Deferred while the role is `candidate` or `rebuilding`. */
 function unsaidChange(site: Site, role: Role): View["change"] {
   const change = site.view?.change ?? null;
   if (change === null || site.leadership.epoch <= change.above || site.changeSaid === change.above)

@@ -20,27 +20,26 @@ import type { Decided } from "./leadership";
 /** The time an input carries, in ms. `mono` never goes back and counts sleep; `wall` is skewed by injected faults. */
 export type Now = { readonly mono: number; readonly wall: number };
 
-/** One vote an epoch. It must be on disk before anybody hears of it. */
+/** Raft's currentTerm and votedFor. Must be durable before any message depends on it. */
 export type Ballot = { readonly epoch: number; readonly votedFor: SiteId | null };
 
-/** What the engine asks its journal to keep, and gets back, in order, when it starts again. */
+/** Journal records, replayed in order on restart. */
 export type JournalRecord =
   | { readonly type: "meta"; readonly meta: SiteMeta }
   | { readonly type: "entry"; readonly entry: LogEntry }
   | { readonly type: "truncate"; readonly after: Position; readonly discarded: readonly DiscardedWrite[] }
   | { readonly type: "op"; readonly op: ReplicatedOp }
-  /** Consensus: the highest epoch heard of, and who has this site's one vote in it. */
   | { readonly type: "ballot"; readonly ballot: Ballot }
   | { readonly type: "consensus-entry"; readonly entry: ConsensusEntry }
   /** Active-active: the incarnation in which this disk was new. It names the site's stream of writes. */
   | { readonly type: "life"; readonly incarnation: number; readonly isNew?: boolean }
-  /** Active-active: deletions of these keys that may be forgotten. */
+  /** Active-active: these keys' tombstones were purged. */
   | { readonly type: "forget"; readonly keys: readonly string[] }
   /** Active-active: no later write of this site is stamped lower. */
   | { readonly type: "stamps"; readonly wallMs: number }
   /** Leaderless: what this site holds, of its own keys and for others. */
   | { readonly type: "quorum"; readonly record: QuorumJournal }
-  /** The whole state so far; everything before it may be forgotten. */
+  /** A full snapshot, which supersedes earlier data records. */
   | { readonly type: "copy"; readonly copy: Copy; readonly generation: number };
 
 /** The durable facts about a site that are not data. */
@@ -48,7 +47,7 @@ export type SiteMeta = {
   readonly epochSeen: number;
   readonly generation: number;
   readonly history: readonly Reign[];
-  /** The last view obeyed, so that a site without its coordinator still knows what it is part of. */
+  /** The last view applied, so that the site can restart without its coordinator. */
   readonly view: View | null;
   /** Present where the sites decide among themselves who is primary. */
   readonly decided?: Decided;
@@ -63,20 +62,20 @@ export type DiscardedWrite = {
   readonly why: string;
 };
 
-/** Who the engine is. `index` is the site's place in its pod (0..11), `incarnation` is numbered by the server. */
+/** `index` is the site's zero-based place in its pod. The server assigns `incarnation`. */
 export type EngineIdentity = {
   readonly site: SiteId;
   readonly index: number;
   readonly incarnation: number;
-  /** The run's: with the site and its life it decides all that chance decides here. */
+  /** The run's seed. With the site and incarnation it determines all randomness. */
   readonly seed: number;
-  /** The number of its first life in this pod, since a class counts on from act to act. Absent: 1. */
+  /** Its first incarnation in this pod, since numbering continues across acts. Defaults to 1. */
   readonly firstLife?: number;
-  /** `none` where nobody will ever look at what the merge rules did to single writes. */
+  /** `none` skips merge receipts. */
   readonly receipts?: "kept" | "none";
-  /** Many writers: nobody will ever look at what another merge rule makes of the writes. Absent: all rules are kept. */
+  /** Active-active: maintain only this merge rule. Defaults to all. */
   readonly only?: MergeRule;
-  /** Many writers: `none` where nobody will ever look at single writes. */
+  /** Active-active: `none` skips tracing individual writes. */
   readonly traced?: "all" | "none";
 };
 
@@ -104,7 +103,7 @@ export type EngineInput =
       readonly session: SessionId;
       readonly op: Operation;
       readonly deadlineMs: number;
-      /** What the client's session brings along; absent is a session that has done nothing yet. */
+      /** Absent for a new session. */
       readonly token?: SessionToken;
     }
   | { readonly type: "timer"; readonly now: Now; readonly id: TimerId }
@@ -116,7 +115,7 @@ export type EngineInput =
   | { readonly type: "leave"; readonly now: Now }
   /** The page became hidden or visible; travels with heartbeats so that a sleeping phone is told apart. */
   | { readonly type: "visibility"; readonly now: Now; readonly hidden: boolean }
-  /** What is injected into this site: how many entries a second it can apply; null is without a limit. */
+  /** Injected limit on entries applied per second; null for none. */
   | { readonly type: "condition"; readonly now: Now; readonly applyPerSec: number | null }
   /** The student has seen the list of discarded writes. */
   | { readonly type: "dismiss-discarded"; readonly now: Now };
@@ -146,31 +145,28 @@ export type EngineOutput =
 export type Engine = {
   readonly identity: EngineIdentity;
   readonly step: (input: EngineInput) => readonly EngineOutput[];
-  /** Plain frozen data for people, tests and time travel; never fed back into the engine. */
+  /** Plain frozen data for the interface, tests and time travel; never fed back into the engine. */
   readonly snapshot: () => EngineSnapshot;
-  /** Equal at two sites exactly when they hold the same data. Not in every snapshot: most are only looked at. */
+  /** Equal at two sites exactly when they hold the same data. Separate from `snapshot` because it is expensive. */
   readonly dataDigest: () => string;
 };
 
-/**
- * One key as its site shows it. `version` names the write that the value comes from; `beside` all of
- * them, where several values stand side by side.
- */
+/** A key's visible value. `version` is the id of its write; `beside` lists the ids of all siblings. */
 export type KeyState = {
   readonly value: Json;
   readonly type: string;
   readonly version: string | null;
   readonly beside?: readonly string[];
-  /** Why the application's function made no value of them. */
+  /** Why the custom merge function failed. */
   readonly fault?: string;
   /** Revision tree: the values of branches that lost, until somebody settles them. */
   readonly conflicts?: readonly Json[];
 };
 
-/** The writes that are kept for functions that merge. */
+/** Versions retained for custom merge functions. */
 export type KeptVersions = {
   readonly count: number;
-  /** Who has not said that they have all of them, and how many they lack: nothing is forgotten before. */
+  /** Peers that block garbage collection, and how many versions each lacks. */
   readonly lackedBy: readonly { readonly site: SiteId; readonly count: number }[];
 };
 
@@ -179,10 +175,10 @@ export type EngineSnapshot = {
   readonly role: Role;
   readonly epoch: number;
   readonly view: View | null;
-  /** Whom this site takes for the primary; where the sites decide, the view may know less or more. */
+  /** The primary according to this site. May differ from the view where the sites elect it. */
   readonly primary: SiteId | null;
   readonly position: Position;
-  /** Who reigned over which part of the log, oldest first; empty where no log says so. */
+  /** The primaries' tenures in the log, oldest first. Primary-replica only. */
   readonly reigns: readonly Reign[];
   /** Known distance to the primary's end of log, in entries; null where nothing is known or it means nothing. */
   readonly lagOps: number | null;
@@ -190,7 +186,7 @@ export type EngineSnapshot = {
   readonly leaseUntilMono: number | null;
   readonly syncSet: readonly SiteId[];
   readonly keys: Readonly<Record<string, KeyState>>;
-  /** Active-active: the same operations under each rule. Empty in one-writer modes. */
+  /** Active-active: the result of the same operations under each rule. Empty in other modes. */
   readonly merges: Readonly<Partial<Record<MergeRule, Readonly<Record<string, Json>>>>>;
   /** Active-active: what each rule made of each key's concurrent writes, newest first, bounded. */
   readonly receipts: readonly Receipt[];
@@ -200,11 +196,11 @@ export type EngineSnapshot = {
   /** Why this site stays out of replication until an operator lets it rejoin; null when it takes part. */
   readonly diverged: string | null;
   readonly discarded: readonly DiscardedWrite[];
-  /** Leaderless: versions kept here for sites that have not confirmed them yet; 0 in other modes. */
+  /** Leaderless: pending hints; 0 in other modes. */
   readonly owed: number;
-  /** Many writers and leaderless: deletions that are remembered here still; 0 in other modes. */
+  /** Active-active and leaderless: retained tombstones; 0 in other modes. */
   readonly tombstones: number;
-  /** What functions that merge need of the past; null where there is none. */
+  /** Null if no versions are retained. */
   readonly versions: KeptVersions | null;
   readonly pendingOps: number;
   /** Why a write here would not be acknowledged now, in one sentence; null when it would. */
@@ -230,43 +226,43 @@ export type Request = {
   readonly token: SessionToken;
   /** True once it was appended or sent away: from then on only an answer can prove that it failed. */
   mayHaveHappened: boolean;
-  /** What its client is told who gives up before the answer has come, where there is more to say than that. */
+  /** A more specific refusal to use on timeout. */
   whenLate?: Refusal;
-  /** `certify`: the version of its key that it was made upon. */
+  /** `certify`: the key's version when the write was executed. */
   basis?: string | null;
-  /** The epochs of the first and the last primary that another site asked for it; null while none was. */
+  /** The first and last epoch in which it was forwarded; null if it never was. */
   asked: { readonly first: number; readonly last: number } | null;
 };
 
 /**
- * True for a write that the primary of an earlier reign was asked for too. It may have carried it out
- * and shown it to somebody before it died, so no later refusal proves that this never happened.
+ * True for a write also sent to an earlier primary. That one may have applied and exposed it, so a later refusal does
+ * not prove failure.
  */
 export function isAskedAgain({ asked, op }: Request): boolean {
   return asked !== null && asked.first < asked.last && op.f !== "get";
 }
 
-/** What a site believes of another, for people. `agreed-down` is more than its own opinion. */
+/** One site's assessment of a peer, for display. `agreed-down` is more than its own opinion. */
 export type SiteOpinion = {
   readonly site: SiteId;
   readonly state: "up" | "down" | "agreed-down";
   readonly silentMs: number | null;
 };
 
-/** What a site that watches or decides believes now, for people. */
+/** A site's failure detection and election state, for display. */
 export type MonitorView = {
   /** The highest epoch it has voted in, and for whom; null before its first vote. */
   readonly vote: { readonly epoch: number; readonly leader: SiteId } | null;
-  /** True while it distrusts itself, because its own clock stood still. */
+  /** True in tilt mode, after a local pause. */
   readonly tilted: boolean;
   readonly opinions: readonly SiteOpinion[];
   /** What it is doing about a primary that is down, in one sentence; null while nothing is to be done. */
   readonly doing: string | null;
 };
 
-/** One way for sites to watch each other or to settle who is primary. It acts through the shell. */
+/** An election or failure detection protocol that runs on a site. */
 export type Part = {
-  /** A newer view is in force. `before` is the one that was. */
+  /** Called after a new view is applied. */
   readonly onView: (before: View | null) => void;
   readonly onMessage: (from: SiteId, message: SiteMessage) => void;
   readonly onTick: () => void;

@@ -12,14 +12,14 @@ import { modeKindOf } from "./parts";
 import { atEnd, copyPatienceMs, isFirstLife, isMember, peersOf, record, send, setTimer } from "./site";
 import { type Shell, settleRole } from "./standing";
 
-/** How often unanswered messages are looked at again, in ms. */
+/** Interval of the retransmission timer. */
 export function resendMs(view: View): number {
   return Math.min(250, Math.max(50, view.cluster.detector.heartbeatMs / 4));
 }
 
 /**
- * A view has come. Where the lease is looked at by timers alone, so is the news that somebody else leads:
- * it reaches whoever watches over a primary, and this one acts on until that has ended its reign.
+ * Receives a view. Under `lease-tick` a primary defers its own demotion until a timer finds the lease expired,
+ * modelling a supervisor that gets the news before its database stops.
  */
 export function hearView(shell: Shell, view: View): void {
   const { site } = shell;
@@ -29,7 +29,7 @@ export function hearView(shell: Shell, view: View): void {
   else obeyView(shell, view);
 }
 
-/** A timer has looked at the lease: once it is over, what was not heard before is. */
+/** Applies a deferred view once the lease has expired. */
 export function hearLate(shell: Shell): void {
   const { site } = shell;
   const { unheard } = site;
@@ -38,12 +38,12 @@ export function hearLate(shell: Shell): void {
   obeyView(shell, unheard);
 }
 
-/** Obeys a view from the coordinator if it is newer than the one in force. */
+/** Ignores views no newer than the current one. */
 function obeyView(shell: Shell, view: View): void {
   const { site } = shell;
   const before = site.view;
   if (before !== null && view.number <= before.number) return;
-  // An earlier life without a disk left no memory of its epochs; the first view tells how far it may have come.
+  // After a lost disk, the first view bounds the epochs that earlier incarnations may have used.
   if (before === null && !isFirstLife(site)) site.epochAtStart = view.epoch;
   site.view = view;
   const led = site.leadership;
@@ -79,7 +79,7 @@ function changeGeneration(shell: Shell, view: View): void {
   if (!isMember(site)) forget(shell, view);
   else if (view.seed === null) startEmpty(shell, view);
   else if (view.seed === me && (alone || !site.blank)) sow(shell, view);
-  // A seed whose disk was lost has nothing to give; whoever already copied from it has.
+  // A seed that lost its disk must sync from a peer that already has the snapshot.
   else askForCopy(shell, view.seed === me ? must(peersOf(site)[0], "not alone") : view.seed);
 }
 
@@ -90,7 +90,7 @@ function forget(shell: Shell, view: View): void {
   shell.mode = shell.createMode(modeKindOf(view.cluster));
 }
 
-/** The seed of a generation keeps its own data, and tells which writes are in it: all others are lost from now on. */
+/** The seed keeps its data and traces which writes it holds. All others are lost. */
 function sow(shell: Shell, view: View): void {
   const { site } = shell;
   const holds = convert(shell, view);
@@ -98,7 +98,7 @@ function sow(shell: Shell, view: View): void {
   record(site, { kind: "note", text, holds, begins: view.generation });
 }
 
-/** Puts the data into the form that the new mode needs; gives the writes that are in it. */
+/** Converts the data to the new mode and returns its shadow vector. */
 function convert(shell: Shell, view: View): Vector {
   const { site } = shell;
   const data = shell.mode.portable();
@@ -134,7 +134,7 @@ function beginGeneration(shell: Shell, view: View): void {
   });
 }
 
-/** Another site wants everything. Its view may have come before this site's own: then it is answered later. */
+/** Serves a full sync, or defers it until this site reaches the requested generation. */
 export function onCopyRequest(shell: Shell, from: SiteId, generation: number): void {
   if (generation === shell.site.generation) giveCopy(shell, from);
   else if (generation > shell.site.generation) shell.site.copyAskers.add(from);
@@ -153,7 +153,7 @@ function askForCopy(shell: Shell, from: SiteId): void {
   send(site, from, { type: "copy-request", generation }, "stream");
 }
 
-/** Asks again, and asks another member, when the copy does not come. */
+/** Retries a timed-out full sync with a random peer. */
 export function retryCopy(shell: Shell): void {
   const { site, rebuild } = shell;
   const peers = peersOf(site);
@@ -163,7 +163,7 @@ export function retryCopy(shell: Shell): void {
   if (next !== undefined) askForCopy(shell, next);
 }
 
-/** Starts this site from the copy it asked for. */
+/** Completes a full sync. */
 export function installCopy(shell: Shell, from: SiteId, message: SiteMessageOf<"copy">): void {
   const { site, rebuild } = shell;
   const { view } = site;

@@ -7,17 +7,16 @@ import type { Request } from "../types";
 import type { Consensus } from "./state";
 
 /**
- * Certification (Galera; Pedone 1999): every site executes writes upon what it shows, a majority puts
- * them into one order, and there a write whose key has changed meanwhile is rolled back. The site that
- * leads the log certifies for all: in the same order every site would come to the same verdict.
+ * Certification (Galera; Pedone 1999): sites execute writes optimistically, a majority orders them, and a write whose
+ * key changed meanwhile is rolled back. The leader certifies for all, since the order determines the verdict.
  */
 export function isCertifying({ site }: Consensus): boolean {
   return site.view !== null && isCertified(site.view.cluster);
 }
 
 /**
- * A client's write is executed here, upon the version of its key that this site shows, or upon this
- * site's own write of the key that is still being certified: that one holds the row's lock.
+ * Records the version a write is based on: the locally applied one, or a local write to the same key that is still
+ * being certified and so holds the row lock.
  */
 export function execute(state: Consensus, request: Request, { key }: WriteOperation): void {
   const { site, log, executing } = state;
@@ -33,8 +32,8 @@ export function tickExecuting({ site, executing }: Consensus): void {
 }
 
 /**
- * Statements that rest upon nothing their client has read. A server tries such a one again by itself upon
- * what the row has become (Galera's `wsrep_retry_autocommit`), so it is never rolled back.
+ * Operations independent of any client read. The server retries them (Galera's `wsrep_retry_autocommit`), so they are
+ * never rolled back.
  */
 const triedAgain: ReadonlySet<WriteOperation["f"]> = new Set(["increment", "reserve", "add", "remove"]);
 
@@ -47,7 +46,7 @@ export function conflictOf({ log }: Consensus, request: Request, { f, key }: Wri
   return { error: "CERTIFICATION_FAILED", why };
 }
 
-/** The verdict has come: a write is acknowledged at its site once it is visible there. */
+/** Delivers a certification outcome. A success waits until the write is applied locally. */
 export function deliver({ site, log, waiting }: Consensus, request: Request, outcome: Outcome): void {
   const told = { ...outcome, servedBy: site.identity.site };
   const lsn = outcome.status === "ok" ? (outcome.position?.lsn ?? 0) : 0;

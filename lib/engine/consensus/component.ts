@@ -3,7 +3,7 @@ import { cityOf } from "../../protocol/words";
 import { fail } from "../answer";
 import { type Consensus, timeoutMs } from "./state";
 
-/** Election timeouts for which a site that was expelled is away: Galera 26.4 served again 2.2 after it resumed. */
+/** How many election timeouts an expelled site stays out. Galera 26.4 served again 2.2 timeouts after resuming. */
 const expelledTimeouts = 2;
 
 /** True while this site follows or leads a majority (Galera's primary component), and was not expelled from it. */
@@ -29,7 +29,7 @@ function isSettling(state: Consensus): boolean {
   return !isExpelled(state) && site.now.mono - heardMono < 2 * timeoutMs(state);
 }
 
-/** True for a site that has nobody to follow and closes its doors then (ZooKeeper ends its clients' connections). */
+/** True if the site has no leader and therefore refuses all clients, as ZooKeeper does. */
 export function closesAlone(state: Consensus): boolean {
   return state.site.view?.cluster.raft.closeAlone === true && !isInComponent(state);
 }
@@ -45,7 +45,7 @@ export function outsideComponent({ site }: Consensus): Refusal {
   return { error: "UNAVAILABLE", why };
 }
 
-/** A timer runs: whoever stood still for a timeout finds itself expelled, and what was held for too long is refused. */
+/** Expels this site if it was paused for a timeout, and fails requests queued too long outside the component. */
 export function tickComponent(state: Consensus): void {
   const { site, forwarded } = state;
   if (isStopped(state)) state.expelledUntilMono = site.now.mono + expelledTimeouts * timeoutMs(state);

@@ -11,7 +11,7 @@ import type { Ballot } from "../types";
 import { beginReign, quorumDeadline } from "./leading";
 import { type Consensus, isVoter, majorityOf, nobody, type Stage, timeoutMs, voters } from "./state";
 
-/** Waits a random time of [T, 2T) before asking for votes, so that seldom two sites ask at once. */
+/** Arms a randomised election timeout in [T, 2T), which makes split votes rare. */
 export function armElection(state: Consensus): void {
   const { site } = state;
   state.electionWaitMs = timeoutMs(state) + site.random.below(Math.max(1, timeoutMs(state)));
@@ -19,12 +19,12 @@ export function armElection(state: Consensus): void {
   setTimer(site, "election", state.electionWaitMs);
 }
 
-/** A primary was heard, or somebody got this site's vote. The timer finds out when it fires. */
+/** Extends the deadline after leader contact or a granted vote. The timer re-arms itself when it fires. */
 export function postponeElection(state: Consensus): void {
   state.electionMono = state.site.now.mono + state.electionWaitMs;
 }
 
-/** The election timer: a primary looks whether a majority still answers, others whether they heard one. */
+/** A leader runs CheckQuorum; other sites start an election if their deadline has passed. */
 export function onElectionTimer(state: Consensus): void {
   const { site, stage } = state;
   if (stage.kind === "primary") {
@@ -36,7 +36,7 @@ export function onElectionTimer(state: Consensus): void {
   else seekElection(state);
 }
 
-/** Asks for votes: first, under `preVote`, only whether there would be enough. A learner can only wait. */
+/** Starts an election, with a PreVote round if enabled. Learners only wait. */
 export function seekElection(state: Consensus): void {
   const { site } = state;
   armElection(state);
@@ -54,7 +54,7 @@ export function seekElection(state: Consensus): void {
   else askForVotes(state);
 }
 
-/** Asks those who have not granted yet; one of them where `only` says so. */
+/** Requests the outstanding votes, from all voters or just `only`. */
 export function askForVotes(state: Consensus, only?: SiteId): void {
   const { site, stage, log } = state;
   if (stage.kind !== "trial" && stage.kind !== "campaign") return;
@@ -68,7 +68,7 @@ export function askForVotes(state: Consensus, only?: SiteId): void {
   }
 }
 
-/** Somebody wants to be primary. */
+/** Handles RequestVote, or PreVote if `trial` is set. */
 export function onVoteRequest(state: Consensus, from: SiteId, message: SiteMessageOf<"vote-request">): void {
   const { site, log } = state;
   const { epoch, trial, end } = message;
@@ -78,7 +78,7 @@ export function onVoteRequest(state: Consensus, from: SiteId, message: SiteMessa
     answerVote(state, from, { trial, granted, epoch: granted ? epoch : state.ballot.epoch });
     return;
   }
-  // Who hears a primary lets nobody else depose it, and does not even take note of the newer epoch.
+  // Leader stickiness: while in contact with a leader, ignore other candidates and their terms.
   const isItsOwnEnd = state.upstream.site === from;
   const isDeaf = (site.view?.cluster.raft.checkQuorum ?? true) && hasPrimary(state) && !isItsOwnEnd;
   if (epoch > state.ballot.epoch) {
@@ -99,10 +99,7 @@ export function onVoteRequest(state: Consensus, from: SiteId, message: SiteMessa
   });
 }
 
-/**
- * The cluster has been changed: who leads lets its reign end there, and asks for the votes of the next epoch
- * at once (as Raft's leadership transfer does, to itself). Whoever it lacks then is decided as ever.
- */
+/** After a configuration change, the leader steps down and campaigns at once, like a leadership transfer to itself. */
 export function renewReign(state: Consensus): void {
   const { site, stage } = state;
   if (stage.kind !== "primary" || !owesEpoch(site.view, site.leadership)) return;
@@ -110,7 +107,6 @@ export function renewReign(state: Consensus): void {
   campaign(state);
 }
 
-/** An answer to this site's question or campaign. */
 export function onVote(state: Consensus, from: SiteId, message: SiteMessageOf<"vote">): void {
   const { stage } = state;
   const { epoch, trial, granted } = message;
@@ -123,7 +119,7 @@ export function onVote(state: Consensus, from: SiteId, message: SiteMessageOf<"v
   count(state);
 }
 
-/** A newer epoch has begun somewhere: this site belongs to it, with its vote still free. */
+/** Moves to a newer term as a follower that has not voted. */
 export function adoptEpoch(state: Consensus, epoch: number, why: string): void {
   cast(state, { epoch, votedFor: null });
   stepDown(state, why);
@@ -141,7 +137,7 @@ function stepDown(state: Consensus, why: string): void {
   }
 }
 
-/** From now on this site is in `stage`, and says why. */
+/** Switches to `stage` and records the reason. */
 export function enter(state: Consensus, stage: Stage, reason: string): void {
   const { site } = state;
   voidGrants(site, null);

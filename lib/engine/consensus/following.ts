@@ -14,10 +14,10 @@ import { enter, postponeElection } from "./elections";
 import { show } from "./leading";
 import { type Consensus, installLog, lastNotAfter, nobody } from "./state";
 
-/** The primary of this epoch speaks: whatever this site was, it follows. False where it leads itself. */
+/** Becomes a follower of this term's leader. Returns false if this site is itself the leader. */
 export function follow(state: Consensus, from: SiteId): boolean {
   const { site, stage, ballot } = state;
-  // Two primaries of one epoch: somebody has lost its vote with its disk. Neither obeys the other.
+  // Two leaders in one term: a voter lost its ballot with its disk. Neither yields.
   if (stage.kind === "primary") return false;
   if (stage.kind !== "replica" || stage.primary !== from) {
     enter(state, { ...nobody, primary: from }, `${cityOf(from)} leads epoch ${ballot.epoch}.`);
@@ -29,7 +29,7 @@ export function follow(state: Consensus, from: SiteId): boolean {
   return true;
 }
 
-/** Entries, or a heartbeat, of the primary: taken where they follow on this log. */
+/** Handles AppendEntries, including heartbeats. */
 export function onEntries(state: Consensus, from: SiteId, message: SiteMessageOf<"entries">): void {
   const { site, log, stage } = state;
   const { prev, entries, round, committed } = message;
@@ -45,7 +45,7 @@ export function onEntries(state: Consensus, from: SiteId, message: SiteMessageOf
   stage.agreed = Math.max(stage.agreed, prev.lsn + entries.length);
   state.committed = Math.max(state.committed, Math.min(committed, stage.agreed));
   show(state);
-  // New entries are answered for once they are on disk; a new round is answered whatever the disk does.
+  // New entries are acknowledged once durable; a new heartbeat round is acknowledged at once.
   if (!isNew || round > stage.round) answer(state, from, round);
   stage.round = Math.max(stage.round, round);
   if (!isNew) return;
@@ -55,23 +55,23 @@ export function onEntries(state: Consensus, from: SiteId, message: SiteMessageOf
   });
 }
 
-/** Tells whoever leads an older epoch that it is over. */
+/** Rejects a stale leader's append, which informs it of the newer term. */
 export function refuseOld(state: Consensus, to: SiteId, round: number): void {
   reply(state, to, { round, agrees: false, position: endOf(state.log) });
 }
 
-/** Tells the primary how far this disk has come. */
+/** Reports the durable position to the leader. */
 export function answerPrimary(state: Consensus): void {
   const { stage } = state;
   if (stage.kind === "replica" && stage.primary !== null) answer(state, stage.primary, 0);
 }
 
-/** The primary's log no longer reaches back to this one: start from all that is committed. */
+/** Handles InstallSnapshot. */
 export function onCopy(state: Consensus, from: SiteId, copy: Copy): void {
   const { site, log, stage } = state;
   if (stage.kind !== "replica" || copy.kind !== "consensus") return;
   const { position } = copy;
-  // A log that holds its position lacks nothing, and may have acknowledged more.
+  // Keep a log that already contains the snapshot's position: it may have acknowledged later entries.
   if (position.lsn > log.base.lsn && !holds(log, position)) {
     const lost = lostTo(state, copy);
     forget(state, 0, from);
@@ -88,14 +88,14 @@ export function onCopy(state: Consensus, from: SiteId, copy: Copy): void {
   });
 }
 
-/** Writes held here that whoever made the copy does not have. */
+/** Local writes missing from the snapshot. */
 export function lostTo(state: Consensus, copy: Copy): readonly DiscardedWrite[] {
   const past = copy.kind === "merge" ? copy.past : copy.shadow;
   const isLost = ({ write }: ConsensusEntry) => write !== null && !covers(past, write.shadow);
   return discardedOf(state, state.log.entries.filter(isLost), "The surviving history does not have it.");
 }
 
-/** Appends what is new. What contradicts it here was never committed, and goes. True where it is not all known. */
+/** Appends new entries after truncating any conflicting, uncommitted suffix. Returns true if any were new. */
 function take(state: Consensus, from: SiteId, entries: readonly ConsensusEntry[]): boolean {
   if (entries.length === 0) return false;
   const { site, log } = state;
@@ -111,7 +111,7 @@ function take(state: Consensus, from: SiteId, entries: readonly ConsensusEntry[]
   return true;
 }
 
-/** Cuts what the primary does not have after `lsn`, and shows it to the student. */
+/** Truncates after `lsn` and reports the discarded writes. */
 function cut(state: Consensus, lsn: number, from: SiteId): void {
   const { site, log, ballot } = state;
   const why = `${cityOf(from)} became primary in epoch ${ballot.epoch} without it: no majority had it.`;
@@ -124,7 +124,7 @@ function cut(state: Consensus, lsn: number, from: SiteId): void {
   noteDiscarded(site, lost);
 }
 
-/** Whoever waits for an entry after `lsn` will not hear of it here; another site may still have it. */
+/** Completes requests waiting on entries after `lsn` as unknown: another site may still hold them. */
 function forget(state: Consensus, lsn: number, from: SiteId): void {
   const { site } = state;
   const why = `${cityOf(from)} is primary now and does not have it; another site may still.`;
@@ -147,7 +147,7 @@ function discardedOf(
   });
 }
 
-/** Agrees as far as the two logs are known to be equal and this disk has come. */
+/** Acknowledges the prefix that both matches the leader's log and is durable. */
 function answer(state: Consensus, to: SiteId, round: number): void {
   const { log, stage } = state;
   if (stage.kind !== "replica") return;
@@ -156,7 +156,7 @@ function answer(state: Consensus, to: SiteId, round: number): void {
   reply(state, to, { round, agrees: true, position: { epoch, lsn } });
 }
 
-/** At once, unless the epoch itself is still on its way to the disk. */
+/** Replies as soon as the current term is durable. */
 function reply(
   state: Consensus,
   to: SiteId,

@@ -20,7 +20,7 @@ import {
   voters,
 } from "./state";
 
-/** This site has won a vote: it leads, beginning with an empty entry. `enter` makes the reign known. */
+/** Becomes leader and appends the term's no-op entry. `enter` installs the new stage. */
 export function beginReign(state: Consensus, enter: (reign: PrimaryStage) => void): void {
   const { site, log } = state;
   const now = site.now.mono;
@@ -58,7 +58,7 @@ export function propose(state: Consensus, reign: PrimaryStage, request: Request,
   const conflict = conflictOf(state, request, op);
   const next = conflict === null ? evaluate(log.tip, op) : err(conflict);
   if (!next.ok) {
-    // A refusal tells what it read, so it is answered as a read is.
+    // A refusal reveals state, so it must be linearised like a read.
     awaitReading(state, reign, request, endOf(log).lsn, () => fail(site, request, next.error));
     return;
   }
@@ -93,7 +93,7 @@ export function commit(state: Consensus, reign: PrimaryStage): void {
   atEnd(state.site, state.calls.ship);
 }
 
-/** Lets readers see what is committed, and answers whoever waited for it. */
+/** Applies committed entries and completes the requests waiting on them. */
 export function show(state: Consensus): void {
   const { site, log } = state;
   const lsn = Math.min(state.committed, endOf(log).lsn);
@@ -109,7 +109,7 @@ export function show(state: Consensus): void {
   for (const { request, outcome } of due) confirm(state, request, outcome());
 }
 
-/** Forgets answers and readings that nobody waits for any more, and gives up on other sites' requests after 2T. */
+/** Drops closed requests, and times out forwarded ones after 2T. */
 export function tickWaiting(state: Consensus): void {
   const { site } = state;
   const why = "No majority of the sites had it in time.";
@@ -123,7 +123,7 @@ export function tickWaiting(state: Consensus): void {
     stage.readings = stage.readings.filter(({ request }) => isOpen(site, request));
 }
 
-/** When a majority's last answer is so old that the others may elect somebody else. */
+/** The time from which the others may elect another leader. */
 export function quorumDeadline(state: Consensus, { quorum }: PrimaryStage): number {
   return quorum.sentMono + timeoutMs(state);
 }
@@ -154,7 +154,7 @@ function confirm({ site, log }: Consensus, request: Request, outcome: Outcome): 
 
 type Logged = { readonly lsn: number; readonly value: Outcome["value"] };
 
-/** Where this site has been deposed meanwhile, it is its successor's word that the write is committed. */
+/** If this site has been deposed, the commit is attributed to its successor. */
 function okOf(state: Consensus, { opId }: Request, { lsn, value }: Logged): Outcome {
   const { site } = state;
   const { epoch, primary } = site.leadership;
@@ -162,7 +162,7 @@ function okOf(state: Consensus, { opId }: Request, { lsn, value }: Logged): Outc
   return { status: "ok", value, version: opId, servedBy: primary ?? site.identity.site, epoch, ...at };
 }
 
-/** Where a write stands, for whoever waits for it: its own site to show it, or a session to read it elsewhere. */
+/** The write's position, if certification or a session token needs it. */
 function whereTold(state: Consensus, lsn: number): Pick<Outcome, "position"> {
   const { site, log } = state;
   if (isCertifying(state)) return { position: { epoch: site.leadership.epoch, lsn } };

@@ -6,32 +6,31 @@ import type { Request } from "../types";
 import type { Consensus, PrimaryStage, Reading } from "./state";
 
 /**
- * True where this site answers a read from its own data, whoever leads: always, or (`token`) once it shows all that
- * the session has written and read. There is one history only, so its end says what is in it.
+ * True if the read may be served locally: always under `local`, and under `token` once the session's position is
+ * applied. There is one committed history, so comparing LSNs is enough.
  */
 export function mayReadHere({ site, log }: Consensus, { token: { position } }: Request): boolean {
   const readFrom = site.view?.cluster.readFrom;
   return readFrom === "local" || (readFrom === "token" && (position?.lsn ?? 0) <= log.shownLsn);
 }
 
-/** Answers from what this site shows. */
+/** Serves a read from the locally applied state. */
 export function readHere({ site, log }: Consensus, request: Request): void {
   const { key } = request.op;
   const position = positionAt(log, log.shownLsn) ?? log.base;
   succeed(site, request, readKey(log.shownKeys, key), versionOf(log.shownKeys, key), position);
 }
 
-/** A read at the primary: of everything that was committed when it came. */
+/** Serves a leader read that reflects everything committed when it arrived. */
 export function read(state: Consensus, reign: PrimaryStage, request: Request): void {
   awaitReading(state, reign, request, state.committed, () => readHere(state, request));
 }
 
 /**
- * Answers once this site is sure that it was still primary when the request came, and shows everything up
- * to `lsn` and to the start of its reign (before that it does not know what its predecessors committed).
- * Sure by a round of heartbeats that a majority answers (Raft's ReadIndex), or by its lease: a majority
- * answered it within T, and votes for nobody else before T is over. The timer that ends the lease is late
- * where the page sleeps or its clock runs slow, and then a lease read is stale.
+ * Calls `answer` once leadership is confirmed and both `lsn` and the term's no-op entry are applied (until then
+ * earlier commits are unknown). Confirmation is a heartbeat round acknowledged by a majority (ReadIndex), or a lease:
+ * a majority answered within T and will not vote again before T is over. Lease reads can be stale if the page sleeps
+ * or its clock runs slow.
  */
 export function awaitReading(
   state: Consensus,
@@ -52,7 +51,7 @@ export function awaitReading(
   else atEnd(site, state.calls.startRound);
 }
 
-/** Answers the readings that are due. */
+/** Serves the pending reads that are ready. */
 export function settleReadings({ log }: Consensus, reign: PrimaryStage): void {
   const { quorum, readings } = reign;
   const due: Reading[] = [];

@@ -20,14 +20,14 @@ import {
 /** Rounds that may be unanswered at once before the oldest is forgotten. */
 const openRounds = 64;
 
-/** A new round of heartbeats: whoever answers it took this site for the primary after the round began. */
+/** Starts a heartbeat round. A reply proves that its sender still accepted this leader after the round began. */
 export function startRound(state: Consensus): void {
   const { stage, site } = state;
   if (stage.kind !== "primary") return;
   stage.round += 1;
   stage.sentMono.set(stage.round, site.now.mono);
   stage.sentMono.delete(stage.round - openRounds);
-  // The only voter answers itself.
+  // A sole voter is its own majority.
   if (majorityOf(state) === 1) countRounds(state, stage);
   for (const [peer, progress] of stage.progress) {
     const sent = shipTo(state, stage, peer, progress);
@@ -35,7 +35,7 @@ export function startRound(state: Consensus): void {
   }
 }
 
-/** Sends every replica what it lacks, as far as its window allows, and how far all is committed. */
+/** Sends each follower its missing entries, within its window, and the commit index. */
 export function ship(state: Consensus): void {
   const { stage } = state;
   if (stage.kind !== "primary") return;
@@ -44,13 +44,13 @@ export function ship(state: Consensus): void {
   }
 }
 
-/** A link came up: what is unanswered goes again at once. */
+/** Retransmits at once when a link comes up. */
 export function resume(state: Consensus, reign: PrimaryStage, peer: SiteId): void {
   const progress = reign.progress.get(peer);
   if (progress !== undefined) sendAgain(state, reign, peer, progress);
 }
 
-/** Sends again what stayed unanswered too long, and the heartbeats that are due. */
+/** Retransmits timed-out appends and sends due heartbeats. */
 export function tickShipping(state: Consensus, reign: PrimaryStage): void {
   const { site } = state;
   const lastMono = reign.sentMono.get(reign.round) ?? reign.quorum.sentMono;
@@ -64,7 +64,7 @@ export function tickShipping(state: Consensus, reign: PrimaryStage): void {
   }
 }
 
-/** A replica's answer: a majority of answered rounds renews the reign, a majority of disks commits. */
+/** Handles an AppendEntries reply. A majority of replies confirms leadership; a majority of durable logs commits. */
 export function onEntriesReply(
   state: Consensus,
   reign: PrimaryStage,
@@ -87,7 +87,7 @@ export function onEntriesReply(
     shipTo(state, reign, from, progress);
     return;
   }
-  // Also an older refusal that comes late, or one by a disk that was lost since: the two feel the way again.
+  // Return to probing, even if the rejection is stale or comes from a disk that has since been lost.
   const { base } = state.log;
   const at = lastNotAfter(state.log, position);
   const isBelow = position.lsn < base.lsn || at.epoch > position.epoch;
@@ -144,11 +144,11 @@ function append(
   const { round } = reign;
   send(site, peer, { type: "entries", epoch, generation, round, prev, committed, entries }, "replication");
   progress.sentMono = site.now.mono;
-  // Nothing is taken for sent while it is not known where the two logs agree.
+  // `next` does not advance while probing.
   if (progress.matched) progress.next = prev.lsn + entries.length + 1;
 }
 
-/** The log no longer reaches back to what this replica has: it gets all that is committed. */
+/** Sends a snapshot to a follower whose next entry has been compacted. */
 function copyTo(state: Consensus, peer: SiteId, progress: Progress): void {
   const { site, log, ballot } = state;
   const { generation, now } = site;

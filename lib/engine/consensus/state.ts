@@ -11,7 +11,7 @@ import { firstWaitMs, type SendWindow } from "../log/window";
 import type { Site } from "../site";
 import type { Ballot, Request } from "../types";
 
-/** A consensus site's log: what is shown is what is committed as far as this site knows. */
+/** Only entries known to be committed are visible. */
 type ConsensusLog = Log<ConsensusEntry>;
 
 /** The last position at or before `lsn` written in `epoch` or earlier; the base where there is none. */
@@ -21,17 +21,17 @@ export function lastNotAfter(log: ConsensusLog, { epoch, lsn }: Position): Posit
   return at;
 }
 
-/** Everything that is committed as far as this site knows. */
+/** A snapshot of the applied state. */
 export function shownCopy(site: Site, log: ConsensusLog): ConsensusCopy {
   return copyAt(site, shownOf(log), log.shownKeys);
 }
 
-/** The base, after which the journal holds the entries. */
+/** A snapshot of the compacted prefix. */
 export function baseCopy(site: Site, log: ConsensusLog): ConsensusCopy {
   return copyAt(site, log.base, log.baseKeys);
 }
 
-/** Replaces the log by a copy. */
+/** Replaces the log with a snapshot. */
 export function installLog(site: Site, log: ConsensusLog, copy: ConsensusCopy): void {
   restartAt(log, copy.position, copy.keys);
   site.shadow = mergeVectors(site.shadow, copy.shadow);
@@ -41,17 +41,17 @@ function copyAt(site: Site, position: Position, keys: Keys): ConsensusCopy {
   return { kind: "consensus", position, keys: [...storedKeys(keys)], shadow: site.shadow };
 }
 
-/** What the primary knows of one replica. Until the two logs match, one message at a time feels the way. */
+/** The leader's view of one follower. Until the logs match it probes, with one append in flight. */
 export type Progress = SendWindow & {
-  /** False for a learner: what it has counts for no majority. */
+  /** False for a learner, which counts towards no majority. */
   readonly votes: boolean;
-  /** The end of what is on the replica's disk and equal to the primary's. */
+  /** Raft's matchIndex: the last durable entry known to match the leader's. */
   acked: number;
   /** The latest round it has answered. */
   round: number;
 };
 
-/** A replica of which nothing is known: the end of the log shows how far its own agrees. */
+/** Starts in probing state. */
 export function newProgress(votes: boolean, next: number, now: number): Progress {
   return {
     votes,
@@ -65,7 +65,7 @@ export function newProgress(votes: boolean, next: number, now: number): Progress
   };
 }
 
-/** A read, or a refusal that rests on what it read: due once round `round` is answered and `lsn` is shown. */
+/** A read, or a state-dependent refusal, waiting for `round` to be acknowledged and `lsn` to be applied. */
 export type Reading = {
   readonly round: number;
   readonly lsn: number;
@@ -73,24 +73,23 @@ export type Reading = {
   readonly answer: () => void;
 };
 
-/** What a site is doing about who leads. */
+/** The Raft role: follower (`replica`), pre-candidate (`trial`), candidate (`campaign`) or leader (`primary`). */
 export type Stage =
   | {
       readonly kind: "replica";
       readonly primary: SiteId | null;
-      /** The end of what is known to be equal to the primary's log. */
+      /** Last LSN known to match the leader's log. */
       agreed: number;
-      /** The farthest end of the primary's log heard of. */
+      /** Highest known LSN of the leader's log. */
       end: number | null;
       /** The latest round answered. */
       round: number;
     }
-  /** Asks who would vote for it (`trial`), or for their votes (`campaign`), in `epoch`. */
   | { readonly kind: "trial" | "campaign"; readonly epoch: number; readonly granted: Set<SiteId> }
   | {
       readonly kind: "primary";
       readonly progress: Map<SiteId, Progress>;
-      /** The lsn of the empty entry with which this reign began. */
+      /** LSN of this term's no-op entry. */
       readonly beginLsn: number;
       round: number;
       /** When the rounds not yet answered by a majority were sent; bounded. */
@@ -112,27 +111,27 @@ export type Waiting = {
 /** Everything a site of a consensus cluster holds. */
 export type Consensus = Forwarder & {
   readonly log: ConsensusLog;
-  /** The entries that this life proposed as primary: its trace has them from then on. */
+  /** Entries proposed by this incarnation, which are already in its trace. */
   readonly proposed: WeakSet<ConsensusEntry>;
   ballot: Ballot;
-  /** False while the ballot is on its way to the disk: nothing that rests on it leaves the site. */
+  /** Nothing that depends on the ballot is sent while this is false. */
   ballotDurable: boolean;
   stage: Stage;
   /** The last lsn known to be on a majority of disks. */
   committed: number;
-  /** Whom this site follows. After a restart it counts as having just heard a primary, whoever that is. */
+  /** The current leader. A restart counts as recent leader contact. */
   upstream: Forwarder["upstream"];
-  /** When this site will ask for votes unless it hears a primary before. */
+  /** The election deadline. */
   electionMono: number;
-  /** How long that is from when a primary was heard: drawn anew for every election, of [T, 2T). */
+  /** The randomised timeout in [T, 2T), redrawn for each election. */
   electionWaitMs: number;
-  /** When each other site was last heard, for people. */
+  /** Last contact with each peer, for status messages. */
   readonly heardFrom: Map<SiteId, number>;
   waiting: Waiting[];
   /** `certify`: the last write of each key that this site has executed. */
   readonly executing: Map<string, Request>;
   readonly forwarded: Map<number, Forwarded>;
-  /** `certify`: when a timer last ran here, and until when this site is expelled for having stood still. */
+  /** `certify`: the time of the last tick, and the end of an expulsion caused by a pause. */
   tickedMono: number | null;
   expelledUntilMono: number;
   /** True once the present generation has begun here. */
@@ -140,9 +139,8 @@ export type Consensus = Forwarder & {
   readonly calls: Calls;
 };
 
-/** Functions that exist once, so that what many inputs ask for happens once at the end of one. */
+/** Callbacks with stable identity, so that `atEnd` can deduplicate them. */
 type Calls = {
-  /** Makes the journal exactly the present state. */
   readonly compact: () => void;
   readonly answerPrimary: () => void;
   readonly startRound: () => void;
@@ -182,12 +180,11 @@ export function createState(site: Site, calls: (state: () => Consensus) => Calls
   return state;
 }
 
-/** The sites that elect a primary and agree on writes; the others learn. */
+/** The voting members; the rest are learners. */
 export function voters({ site }: Consensus): readonly SiteId[] {
   return site.view === null ? [] : votersOf(site.view);
 }
 
-/** True for a site that votes; a learner is never asked, and never leads. */
 export function isVoter(state: Consensus): boolean {
   return voters(state).includes(state.site.identity.site);
 }
@@ -197,7 +194,7 @@ export function majorityOf(state: Consensus): number {
   return (voters(state).length >> 1) + 1;
 }
 
-/** The greatest number that a majority has come to: this site to `own`, each other voter to what `of` says. */
+/** The highest value reached by a majority of voters: `own` for this site, `of` for the others. */
 export function reachedByMajority(
   state: Consensus,
   own: number,

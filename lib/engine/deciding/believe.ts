@@ -9,8 +9,8 @@ import { isFirstLife, isMember, type Site } from "../site";
 import { type Shell, settleRole } from "../standing";
 
 /**
- * The sites have settled who is primary: this one obeys. Naming this site makes it primary at once, since
- * nobody else grants anything. The epoch is journalled before anything written in it can be.
+ * Adopts the primary that the sites chose. If that is this site it takes over at once, since no grant is needed. The
+ * epoch is journalled before any write made in it.
  */
 export function believe(shell: Shell, leadership: Leadership): void {
   const { site } = shell;
@@ -24,18 +24,18 @@ export function believe(shell: Shell, leadership: Leadership): void {
   beat(site, shell.mode);
 }
 
-/** This site is named primary by whoever decides here: from now on it acts as one. */
+/** Starts acting as primary without a grant from the coordinator. */
 export function assume(shell: Shell): void {
   const { beats, now, view } = shell.site;
   beats.granted = true;
   beats.challengedBy = null;
-  // Who has just been chosen was heard by most monitors, and may miss them for one time-out.
+  // A newly chosen primary has just been in contact with most monitors, so it starts with one timeout of lease.
   if (view?.cluster.fencing.includes("majority"))
     beats.leaseUntil = now.mono + view.cluster.detector.timeoutMs;
   keepActing(shell);
 }
 
-/** Once a heartbeat: what elsewhere follows from the coordinator's answer to one, a primary here does by itself. */
+/** Stands in for the coordinator's heartbeat reply. Called once per heartbeat. */
 export function keepActing({ site, mode }: Shell): void {
   if (leads(site)) mode.onRecorded(site.beats.number, []);
 }
@@ -46,29 +46,26 @@ export function isReady({ site, rebuild }: Shell): boolean {
   return rebuild === null && isMember(site) && view?.phase === "serving" && !isReadOnly(identity.site, view);
 }
 
-/** Who is the first primary of data that nobody has reigned over: whoever has it, else the first of the list. */
+/** A generation's first primary: the seed, or else the first member. */
 export function founderOf({ seed, members }: View): SiteId | null {
   return seed ?? members[0] ?? null;
 }
 
-/** A primary that has restarted goes on as one, whoever has been promoted meanwhile. */
+/** Resumes as primary after a restart where the cluster allows it, even if another site was promoted meanwhile. */
 export function resumeReign(shell: Shell): void {
   const { site } = shell;
   const isPrimary = goesOnByMemory(site.view) && isNamedPrimary(site) && !hasForgotten(site);
   if (isPrimary && !leads(site) && isReady(shell)) assume(shell);
 }
 
-/**
- * An earlier life may have led this epoch, and its disk is gone: to go on in it would be to write the same
- * positions twice.
- */
+/** True if an earlier incarnation may have led this epoch and lost its disk. Resuming would reuse log positions. */
 export function hasForgotten({ leadership: { epoch }, epochAtStart, history, identity }: Site): boolean {
   return (
     epoch <= epochAtStart && !history.some((reign) => reign.epoch === epoch && reign.by === identity.site)
   );
 }
 
-/** The founder begins the first reign, unless an earlier life of it may have led already. */
+/** The founder becomes the first primary, unless an earlier incarnation may already have done so. */
 export function foundReign(shell: Shell, before: View | null): void {
   const { site } = shell;
   const { view, identity } = site;

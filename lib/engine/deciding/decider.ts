@@ -5,13 +5,13 @@ import type { Shell } from "../standing";
 import type { Part } from "../types";
 import { createSelfDoubt } from "./self-doubt";
 
-/** Ticks come at least so often, in ms. */
+/** Maximum interval between ticks. */
 const tickMs = 100;
 
-/** What the shell hands on to whatever the present cluster needs decided or watched on its sites. */
+/** Dispatches inputs to the site's active failure detectors and election protocols. */
 export type Decider = Omit<Part, "dueMs">;
 
-/** Creates what decides and watches on this site; its parts come and go with the cluster's axes. */
+/** Starts and stops the protocols as the cluster configuration changes. */
 export function createDecider(shell: Shell, available: Parts): Decider {
   const { site } = shell;
   const parts = new Map<DeciderKind, Part>();

@@ -8,13 +8,13 @@ import type { Part, SiteOpinion } from "../types";
 import { believe, foundReign, isReady, keepActing } from "./believe";
 import type { SelfDoubt } from "./self-doubt";
 
-/** Priorities by the order of the sites, as an administrator of keepalived gives them. */
+/** VRRP priority, descending in member order. */
 export function priorityOf(members: readonly SiteId[], site: SiteId): number {
   const index = members.indexOf(site);
   return index === 0 ? 150 : Math.max(1, 110 - 10 * index);
 }
 
-/** What one peer knows of the others. Who leads, and since which epoch, is the site's: it is journalled. */
+/** Volatile VRRP state. The primary and epoch live in `site`, which is journalled. */
 type Peer = {
   readonly shell: Shell;
   readonly doubt: SelfDoubt;
@@ -27,8 +27,8 @@ type Peer = {
 };
 
 /**
- * Peers that advertise themselves (VRRP, keepalived): whoever hears no primary for long enough becomes one.
- * There is no quorum, nobody is asked, and nobody looks at a log.
+ * VRRP failover (keepalived): a site that receives no advertisement in time promotes itself, with no quorum and no
+ * log comparison.
  */
 export function createPeer(shell: Shell, doubt: SelfDoubt): Part {
   const { site } = shell;
@@ -43,7 +43,7 @@ export function createPeer(shell: Shell, doubt: SelfDoubt): Part {
       if (message.type === "advert") onAdvert(peer, from, message.epoch, message.priority);
     },
     onTick: () => tick(peer),
-    /** To the millisecond: the priorities' skews are what keeps two of them from taking over at once. */
+    /** Must be exact: only the priority skew stops two peers taking over together. */
     dueMs: () =>
       leads(site) ? heartbeatMs(site) - (site.now.mono - peer.advertMono) : patienceMs(site) - silentMs(peer),
     show: () => ({ vote: null, tilted: doubt.isTilted(), opinions: opinionsOf(peer), doing: null }),
@@ -110,13 +110,13 @@ function stepBack(peer: Peer, from: SiteId): void {
   peer.heardMono = site.now.mono;
 }
 
-/** It has never stepped back, so it announces nothing: whoever took the address meanwhile still gets the clients. */
+/** Moves to a higher epoch without gratuitous ARP, so a peer that took the address meanwhile keeps the clients. */
 function reassert(peer: Peer, from: SiteId): void {
   const above = `its priority is above that of ${cityOf(from)}: it goes past epoch ${peer.claimed}`;
   lead(peer, `${cityOf(peer.shell.site.identity.site)} never stepped back, and ${above}.`);
 }
 
-/** The cluster has been changed: whoever advertises itself goes on in an epoch of its own. */
+/** Starts a new epoch after a configuration change. */
 function renew(peer: Peer): void {
   const { site } = peer.shell;
   if (!leads(site) || !owesEpoch(site.view, site.leadership)) return;
@@ -138,7 +138,7 @@ function advertise(peer: Peer): void {
   for (const other of peersOf(shell.site)) tell(shell.site, other, ownPriority(shell.site));
 }
 
-/** With priority 0 it only says which epoch it knows of. */
+/** Priority 0 only reports the sender's epoch. */
 function tell(site: Site, to: SiteId, priority: number): void {
   send(site, to, { type: "advert", epoch: site.leadership.epoch, priority }, "replication");
 }

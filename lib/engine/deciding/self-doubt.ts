@@ -1,19 +1,17 @@
 import { seconds } from "../../protocol/words";
 import { note, type Site } from "../site";
 
-/** A gap between two ticks after which a watcher distrusts itself, in ms (Redis Sentinel: SENTINEL_TILT_TRIGGER). */
+/** A tick gap above this triggers tilt mode (Redis Sentinel's SENTINEL_TILT_TRIGGER). */
 const tiltTriggerMs = 2000;
 
 /**
- * The watcher's first suspect is itself. A tab that was frozen finds everybody silent: it convicts nobody,
- * for three heartbeats, and answers "do not know" meanwhile (Redis Sentinel's tilt mode).
+ * Guards against local pauses (Redis Sentinel's tilt mode). To a tab that was frozen every peer looks silent, so for
+ * three heartbeats it declares none down and answers "unknown".
  */
 export type SelfDoubt = {
-  /** Watching begins now. */
   readonly begin: () => void;
-  /** A tick has come, in time or late. */
   readonly tick: () => void;
-  /** True while this watcher should be believed by nobody, itself included. Seen before a late tick too. */
+  /** True in tilt mode, including between a pause and the next tick. */
   readonly isTilted: () => boolean;
   /** Silences count from here at the earliest. */
   readonly countsFromMono: () => number;

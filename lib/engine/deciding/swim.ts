@@ -9,9 +9,9 @@ import type { SelfDoubt } from "./self-doubt";
 import { mergeRow, type Row, suspicionMs } from "./swim/table";
 
 /**
- * Sites probe each other in turn (SWIM, with Lifeguard as in memberlist): directly, then through others. Who
- * answers neither is suspected; the suspicion spreads with every message, and the suspect refutes it by a higher
- * incarnation or is dead when its time is up. A site whose own probes go wrong trusts itself less and asks slower.
+ * SWIM with Lifeguard, as in memberlist. Sites probe each other directly, then indirectly. Suspicion is gossiped on
+ * every message; a suspect must refute it with a higher incarnation in time or is declared dead. A site whose probes
+ * fail slows down.
  */
 export function createSwim({ site }: Shell, doubt: SelfDoubt): Part {
   const swim = createState(site, doubt);
@@ -39,7 +39,7 @@ export function createSwim({ site }: Shell, doubt: SelfDoubt): Part {
   };
 }
 
-/** In words for people: a suspect is down to its accusers, and only a dead site is agreed to be. */
+/** Maps SWIM states to the states shown in the interface. */
 const opinions: Readonly<Record<Row["state"], SiteOpinion["state"]>> = {
   alive: "up",
   suspect: "down",
@@ -61,7 +61,7 @@ function show(swim: Swim): MonitorView {
   };
 }
 
-/** Takes in what `from` has heard of everybody, this site included. */
+/** Merges a peer's membership table. */
 function hear(swim: Swim, from: SiteId, heard: readonly MemberRow[]): void {
   const { site } = swim;
   for (const row of heard) {
@@ -81,14 +81,14 @@ function evidenceOf(from: SiteId, { state, incarnation, by }: MemberRow): string
   return `${who} found it ${state} in incarnation ${incarnation}, says ${cityOf(from)}.`;
 }
 
-/** Whoever has to refute something is perhaps not well itself. */
+/** Refutes a suspicion of this site, which also worsens its local health. */
 function refute(swim: Swim, row: MemberRow): void {
   if (row.state === "alive" || row.incarnation < swim.incarnation) return;
   swim.incarnation = row.incarnation + 1;
   feel(swim, 1);
 }
 
-/** Whoever has not refuted a suspicion in its time is dead. */
+/** Declares suspects dead once their timeout expires. */
 function judgeSuspicions(swim: Swim): void {
   const { site, rows, doubt } = swim;
   for (const [name, row] of rows) {
@@ -104,7 +104,7 @@ function judgeSuspicions(swim: Swim): void {
 /** Helpers asked for an indirect probe (memberlist: IndirectChecks). */
 const helpers = 3;
 
-/** Asks the helpers when a direct answer is overdue, gives the probe up when theirs are too, and goes on. */
+/** Advances the probe: direct, then indirect, then failure and the next target. */
 function tickProbe(swim: Swim): void {
   const { site, current, health } = swim;
   const slowMs = paceOf(swim).heartbeatMs * (1 + health);
@@ -128,7 +128,7 @@ function onOwnAnswer(swim: Swim, { probe, target, reached }: SiteMessageOf<"prob
   }
 }
 
-/** Everybody is probed once, in a drawn order, before anybody is probed again. */
+/** Probes peers in shuffled round-robin order. */
 function probeNext(swim: Swim): void {
   const { site } = swim;
   if (swim.queue.length === 0) swim.queue = shuffled(site, peersOf(site));
@@ -168,7 +168,7 @@ function shuffled({ random }: Site, names: readonly SiteId[]): SiteId[] {
   return keyed.sort((a, b) => a.key - b.key).map(({ name }) => name);
 }
 
-/** A probe of this site is answered; one of another is carried out for whoever asked. */
+/** Answers a direct probe, or relays an indirect one. */
 function onProbe(swim: Swim, from: SiteId, { probe, target }: SiteMessageOf<"probe">): void {
   const { site, relays } = swim;
   if (target === site.identity.site) {
@@ -182,7 +182,7 @@ function onProbe(swim: Swim, from: SiteId, { probe, target }: SiteMessageOf<"pro
   tell(swim, target, { type: "probe", probe: swim.numbers, target });
 }
 
-/** Hands an answer on to whoever asked for it. False where nobody did. */
+/** Forwards an indirect probe's ack. Returns false if no relay matches. */
 function relayAnswer(swim: Swim, { probe, target, reached }: SiteMessageOf<"probe-answer">): boolean {
   const relay = swim.relays.get(probe);
   if (relay?.target !== target || !reached) return false;
@@ -191,7 +191,7 @@ function relayAnswer(swim: Swim, { probe, target, reached }: SiteMessageOf<"prob
   return true;
 }
 
-/** Also a helper that reached nobody says so: then its asker knows that at least the helper is there. */
+/** Sends a nack for expired relays, which shows the requester that the helper is reachable. */
 function tickRelays(swim: Swim): void {
   const { site, relays } = swim;
   for (const [number, { asker, probe, target, dueMono }] of relays) {
@@ -204,12 +204,11 @@ function tickRelays(swim: Swim): void {
 /** The worst local health score (Lifeguard). */
 const worstHealth = 7;
 
-/** A question whether a site is there. */
 type Probe = {
   readonly number: number;
   readonly target: SiteId;
   readonly sentMono: number;
-  /** Who was asked to help, once a direct answer was overdue; null before. */
+  /** Number of helpers asked; null until the direct probe times out. */
   asked: number | null;
   nacks: number;
   answered: boolean;
@@ -222,16 +221,15 @@ type RelayedProbe = {
   readonly dueMono: number;
 };
 
-/** What one site knows of the others and is asking them. */
 type Swim = {
   readonly site: Site;
   readonly doubt: SelfDoubt;
   readonly rows: Map<SiteId, Row>;
   readonly relays: Map<number, RelayedProbe>;
   incarnation: number;
-  /** How badly its own probes have gone lately: it asks that much slower. */
+  /** Lifeguard's local health multiplier: higher means slower probing. */
   health: number;
-  /** Of probes made so far, for itself and for others. */
+  /** Last probe sequence number, including relayed probes. */
   numbers: number;
   current: Probe | null;
   /** Who is probed next, in this order. */
@@ -273,7 +271,7 @@ function feel(swim: Swim, change: number): void {
 
 type Told = Omit<SiteMessageOf<"probe">, "table"> | Omit<SiteMessageOf<"probe-answer">, "table">;
 
-/** Every message carries the whole table: that is how hearsay spreads. */
+/** Piggybacks the whole membership table on every message. */
 function tell(swim: Swim, to: SiteId, message: Told): void {
   send(swim.site, to, { ...message, table: tableOf(swim) }, "replication");
 }

@@ -28,9 +28,8 @@ import {
 import { type Account, accountOf, type Watched } from "./votes/watch";
 
 /**
- * Monitors that vote (Redis Sentinel). The first sites run one each; all sites answer their pings and take
- * their configuration, of which the one with the highest epoch wins everywhere. Nothing stops a primary that
- * the monitors have given up: it is told once it is reached again, and some seconds late.
+ * Sentinel-style failover. The first sites each run a monitor; all sites answer pings and adopt the configuration
+ * with the highest epoch. A replaced primary is only demoted some seconds after it becomes reachable again.
  */
 export function createVotes(shell: Shell, doubt: SelfDoubt): Part {
   const { site } = shell;
@@ -60,7 +59,7 @@ export function createVotes(shell: Shell, doubt: SelfDoubt): Part {
   };
 }
 
-/** What a monitor says is believed of monitors only. */
+/** Handles messages that only monitors may send. */
 function onMonitor(monitor: Monitor, from: SiteId, message: SiteMessage): void {
   const { shell } = monitor;
   if (message.type === "promote") obeyPromotion(shell, message.epoch, message.reason);
@@ -90,7 +89,7 @@ function tick(monitor: Monitor): void {
   site.peers = watch.all().map(({ site: name, down }) => ({ site: name, state: down ? "dead" : "alive" }));
 }
 
-/** Once a heartbeat: ping everybody, tell the configuration, and ask about a primary that is down. */
+/** Once per heartbeat: pings all sites, publishes the configuration and queries peers if the primary is down. */
 function round(monitor: Monitor): void {
   const { shell, watch } = monitor;
   const { now, identity } = shell.site;
@@ -106,8 +105,8 @@ function round(monitor: Monitor): void {
 }
 
 /**
- * The configured primary is well, and is to go on in a new epoch: the cluster was changed since, or it came back
- * without its disk. Of its own loss its own monitor is no judge: that has forgotten its votes as well.
+ * True if a healthy primary needs a new epoch, after a configuration change or a lost disk. Its own monitor cannot
+ * act on a lost disk, having lost its votes too.
  */
 function isRenewable(monitor: Monitor, primary: SiteId): boolean {
   const { view, configuration, identity } = monitor.shell.site;
@@ -138,7 +137,7 @@ function opinionOf(monitor: Monitor, { site, down }: Watched): SiteOpinion["stat
  */
 const strayBeats = 4 * 2;
 
-/** A primary that the monitors have given up and that leads on: once it was reached long enough, it is converted. */
+/** Demotes a replaced primary once it has been reachable for `strayBeats` heartbeats. */
 function convertStray(monitor: Monitor, watched: Watched, account: Account): void {
   const { shell, doubt } = monitor;
   const { site } = shell;
@@ -157,7 +156,7 @@ function convertStray(monitor: Monitor, watched: Watched, account: Account): voi
   }
 }
 
-/** One vote an epoch, for whoever asks first, on disk before it is told. */
+/** Grants one vote per epoch, to the first requester, and persists it before replying. */
 function onDownQuery(
   monitor: Monitor,
   from: SiteId,
@@ -179,7 +178,7 @@ function onDownQuery(
   whenDurable(site, () => send(site, from, { type: "down-answer", about, down, vote }, "replication"));
 }
 
-/** A monitor that lost its disk may have voted: it abstains until no election of before can still be won. */
+/** A monitor that lost its disk may already have voted, so it abstains until earlier elections have expired. */
 function isForgetful({ shell: { site }, startedMono }: Monitor): boolean {
   if (site.view === null || isFirstLife(site) || site.vote !== null) return false;
   return site.now.mono - startedMono < 2 * pacesOf(site.view.cluster).electionMs;
@@ -210,7 +209,7 @@ function initialConfiguration(monitor: Monitor, before: View | null): void {
     site.configuration = { epoch: view.epoch, primary: view.primary, reason: view.reason };
   } else site.configuration = { epoch: 0, primary: founder, reason };
   beginWatching(monitor);
-  // A reset starts a founder that had crashed: found down at once, it would reign beside its successor.
+  // A reset restarts a crashed founder. Clear its silence, or it would be replaced at once and leave two primaries.
   if (founder !== null) monitor.watch.forget(founder);
 }
 
@@ -224,7 +223,7 @@ function onConfiguration(
   obey(shell, claim, converts);
 }
 
-/** Whoever leads a later epoch than is configured was promoted: that is the configuration now. */
+/** Updates the configuration when a site reports being primary in a later epoch. */
 function adopt(monitor: Monitor, from: SiteId, { leads: isLeading, epoch }: Account): void {
   const { site } = monitor.shell;
   if (!isLeading || epoch <= (site.configuration?.epoch ?? 0)) return;
@@ -234,7 +233,7 @@ function adopt(monitor: Monitor, from: SiteId, { leads: isLeading, epoch }: Acco
   publish(monitor);
 }
 
-/** Tells every site whom this monitor takes for the primary. */
+/** Broadcasts this monitor's configuration. */
 function publish({ shell }: Monitor): void {
   const { site } = shell;
   const { configuration } = site;
@@ -245,11 +244,11 @@ function publish({ shell }: Monitor): void {
   obey(shell, configuration, false);
 }
 
-/** The monitor's part of a configuration: the higher epoch is in force at once. */
+/** Applies a configuration to the monitor, if it outranks the current one. */
 function configure(monitor: Monitor, next: Leadership): void {
   const { site } = monitor.shell;
   const { configuration } = site;
-  // Of older data: it would outrank the founder, who is configured in no epoch.
+  // Ignore an older generation's configuration: it would outrank the founder's epoch 0.
   if (next.epoch < site.generationSince) return;
   if (configuration !== null && !outranks(next, configuration, site.view?.members ?? [])) return;
   site.configuration = next;
@@ -257,7 +256,7 @@ function configure(monitor: Monitor, next: Leadership): void {
   persistMeta(site);
 }
 
-/** Another primary is configured: nothing is to be done about it, and nothing has been tried yet. */
+/** Resets the failover state for a newly configured primary. */
 function beginWatching(monitor: Monitor): void {
   monitor.answers.clear();
   monitor.restartedMono = null;
@@ -266,9 +265,7 @@ function beginWatching(monitor: Monitor): void {
   monitor.triedMono = Number.NEGATIVE_INFINITY;
 }
 
-/**
- * The site's part: a replica obeys at once, a primary only the order that `converts` it, or where epochs fence.
- */
+/** Applies a configuration to the site. A primary yields only if `converts` is set or fencing is on. */
 function obey(shell: Shell, claim: Leadership, converts: boolean): void {
   const { site } = shell;
   const { leadership, view } = site;

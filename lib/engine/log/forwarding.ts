@@ -7,7 +7,7 @@ import { type Site, send } from "../site";
 import type { Request } from "../types";
 import { firstWaitMs } from "./window";
 
-/** A request on its way to the primary of `epoch`, or held for one (0), until the answer or the client's deadline. */
+/** A request forwarded to the primary of `epoch`, or queued until there is one (epoch 0). */
 export type Forwarded = {
   readonly request: Request;
   readonly to: SiteId;
@@ -17,11 +17,11 @@ export type Forwarded = {
   waitMs: number;
 };
 
-/** What passing operations on to the primary needs to know, here and under consensus. */
+/** Forwarding state, shared by the primary-replica and consensus modes. */
 export type Forwarder = {
   readonly site: Site;
   readonly forwarded: Map<number, Forwarded>;
-  /** Whom it follows, since when, and when that was last heard; null while there is nobody. */
+  /** The site being followed, since when, and the last contact with it. */
   readonly upstream: {
     readonly site: SiteId | null;
     readonly sinceMono: number;
@@ -30,8 +30,8 @@ export type Forwarder = {
 };
 
 /**
- * What a site that is not primary does with what only the primary may serve: passes it on, or refuses it
- * and names the primary. `instead` is the answer where the primary is known to be out of reach.
+ * Forwards a request to the primary, or refuses it as `writeAt` requires. `instead` is the refusal to use if the
+ * primary is unreachable.
  */
 export function passOn(writer: Forwarder, request: Request, instead: Refusal | null): void {
   const { site } = writer;
@@ -63,9 +63,9 @@ export function forward(writer: Forwarder, request: Request, to: SiteId): void {
   ask(writer, request, to, writer.site.now.mono);
 }
 
-/** Keeps an operation while nobody leads: whoever leads next is asked, as for what a predecessor left unanswered. */
+/** Queues a request for the next primary. */
 export function hold({ site, forwarded, upstream }: Forwarder, request: Request): void {
-  // Its client cannot know that nobody was asked.
+  // The client cannot tell that it was never sent.
   request.mayHaveHappened = true;
   site.lastRequest += 1;
   const { mono } = site.now;
@@ -73,7 +73,7 @@ export function hold({ site, forwarded, upstream }: Forwarder, request: Request)
   forwarded.set(site.lastRequest, { request, to, epoch: 0, firstMono: mono, lastMono: mono, waitMs: 0 });
 }
 
-/** Gives the primary's answer to whoever asked here, or leaves that to `deliver`. */
+/** Completes a forwarded request, through `deliver` if given. */
 export function onForwardReply(
   { site, forwarded }: Forwarder,
   from: SiteId,
@@ -86,7 +86,7 @@ export function onForwardReply(
   deliver(one.request);
 }
 
-/** Repeats what is unanswered, longer and longer apart. The client's deadline ends that, or another site's patience. */
+/** Retransmits with exponential backoff until the client's deadline, or for two timeouts if another site sent it. */
 export function resendForwarded(writer: Forwarder): void {
   const { site, forwarded } = writer;
   const { mono } = site.now;
@@ -104,22 +104,21 @@ export function resendForwarded(writer: Forwarder): void {
 }
 
 /**
- * Another site is primary now: asks it for what its predecessor left unanswered, by a new number. If
- * the predecessor's entry survived, the log answers; else it can only have been erased. What another
- * site forwarded here is left to that site, which asks again by itself.
+ * Resends unanswered client requests to a new primary under new numbers. Its log deduplicates any that survived.
+ * Other sites retry their own requests.
  */
 export function forwardAgain(writer: Forwarder, to: SiteId): void {
   for (const { request, firstMono } of takeUnanswered(writer)) ask(writer, request, to, firstMono);
 }
 
-/** The new primary's reign has begun: what came before that it did not hear. */
+/** Retransmits on first contact with a new primary, which dropped requests that arrived before it took over. */
 export function hastenForwarded(writer: Forwarder): void {
   for (const [number, one] of writer.forwarded) {
     if (one.epoch === writer.site.leadership.epoch) transmit(writer, number, one);
   }
 }
 
-/** What this site's own clients still wait for from the primary of an earlier reign. */
+/** Removes and returns open client requests that were forwarded in an earlier epoch. */
 export function takeUnanswered({ site, forwarded }: Forwarder): readonly Forwarded[] {
   const { epoch } = site.leadership;
   const taken = [...forwarded].filter(
@@ -129,7 +128,7 @@ export function takeUnanswered({ site, forwarded }: Forwarder): readonly Forward
   return taken.map(([, one]) => one);
 }
 
-/** Notes that the primary of this epoch is asked. */
+/** Records that the request went to this epoch's primary. */
 export function noteAsked({ site }: Forwarder, request: Request): void {
   const { epoch } = site.leadership;
   request.asked = { first: request.asked?.first ?? epoch, last: epoch };
@@ -166,14 +165,14 @@ function transmit({ site }: Forwarder, number: number, one: Forwarded): void {
   send(site, to, basis === undefined ? message : { ...message, basis }, "stream");
 }
 
-/** True where this site follows the primary itself and has heard nothing of it for a whole timeout. */
+/** True if the primary is the direct upstream and has been silent for a full timeout. */
 function isSilent({ site, upstream }: Forwarder, primary: SiteId): boolean {
   if (upstream.site !== primary) return false;
   const quietMs = site.now.mono - (upstream.heardMono ?? upstream.sinceMono);
   return quietMs >= (site.view?.cluster.detector.timeoutMs ?? 0);
 }
 
-/** `redirectTo` tells a client of the world whom to ask instead. */
+/** `redirectTo` names the site the client should try instead. */
 function refuse(site: Site, request: Request, { error, why }: Refusal, redirectTo: SiteId | null): void {
   const served = { servedBy: site.identity.site, epoch: site.leadership.epoch };
   const redirect = redirectTo === null ? {} : { redirectTo };

@@ -10,10 +10,10 @@ import type { KeyState } from "../types";
 
 type Held = { readonly typed: TypedValue; readonly version: string };
 
-/** The keys of a one-writer site at one position, each with the id of the write that made it. */
+/** The key-value state at one log position. Each version is the id of a write. */
 export type Keys = {
   readonly live: Map<string, Held>;
-  /** The ids of the deletions of absent keys, oldest first, so that a reader learns which one it saw. */
+  /** Tombstones, oldest first, so that a read can name the deletion it saw. */
   readonly deleted: Map<string, string>;
 };
 
@@ -25,7 +25,7 @@ export function cloneKeys(keys: Keys): Keys {
   return { live: new Map(keys.live), deleted: new Map(keys.deleted) };
 }
 
-/** What a write would make of its key, or why it is refused. Changes nothing. */
+/** Dry-runs a write: the key's new value, or a refusal. */
 export function evaluate(keys: Keys, op: WriteOperation): Result<TypedValue | null, Refusal> {
   const held = keys.live.get(op.key)?.typed ?? null;
   const next = applyWrite(held, op);
@@ -38,7 +38,7 @@ const tooManyKeys: Refusal = {
   why: `A site holds at most ${limits.keysPerSite} keys.`,
 };
 
-/** Applies a write of the log, and answers it. It was evaluated against the same keys before it was logged. */
+/** Applies a logged write and returns its result. It was validated against the same state before logging. */
 export function applyEntry(keys: Keys, { op, opId }: Pick<LogEntry, "op" | "opId">): Json {
   const next = evaluate(keys, op);
   if (!next.ok) return null;
@@ -60,7 +60,7 @@ export function readKey(keys: Keys, key: string): Json {
   return keys.live.get(key)?.typed.value ?? null;
 }
 
-/** The answer to a write that made `typed` of its key: an increment returns the new value. */
+/** A write's result: the new value for an increment, otherwise null. */
 export function resultOf(op: WriteOperation, typed: TypedValue | null): Json {
   return op.f === "increment" ? (typed?.value ?? null) : null;
 }
@@ -75,7 +75,7 @@ function bury(keys: Keys, key: string, version: string): void {
   }
 }
 
-/** The keys as a copy carries them, deletions last and in their order. */
+/** Serialises the keys for a snapshot, with tombstones last and in order. */
 export function storedKeys(keys: Keys): readonly StoredKey[] {
   const live = [...keys.live].map(([key, { typed, version }]) => ({ key, ...typed, version }));
   const deleted = [...keys.deleted].map(([key, version]) => ({ key, type: null, value: null, version }));
@@ -95,7 +95,7 @@ export function keysFrom(stored: readonly StoredKey[]): Keys {
   return keys;
 }
 
-/** The keys as people see them. */
+/** The keys for display. */
 function keyStates(keys: Keys): Readonly<Record<string, KeyState>> {
   const states = [...keys.live].map(([key, { typed, version }]): [string, KeyState] => [
     key,
@@ -112,13 +112,9 @@ function digestOfKeys(keys: Keys): string {
   return digest.hex();
 }
 
-/** What people see of a log, and its digest. */
 type ShownLog = { readonly keys: () => Readonly<Record<string, KeyState>>; readonly digest: () => string };
 
-/**
- * What is derived from the keys that readers see, computed again only when they have changed. Each by itself: a page
- * draws the keys far more often than anybody asks for their digest, which costs many times as much.
- */
+/** Memoises the visible keys and their digest separately: the digest costs far more and is rarely needed. */
 export function createShown(log: { readonly shownKeys: Keys; readonly changes: number }): ShownLog {
   function derived<T>(derive: (keys: Keys) => T): () => T {
     let known: { readonly at: number; readonly value: T } | null = null;

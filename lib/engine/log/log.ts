@@ -9,7 +9,7 @@ import { siteRules } from "../rules";
 import type { Site } from "../site";
 import { applyEntry, cloneKeys, emptyKeys, type Keys, keysFrom } from "./keys";
 
-/** Where a write stands in the log, and what its client is told. */
+/** A logged write's position and result. */
 export type Logged = {
   readonly lsn: number;
   readonly value: Json;
@@ -17,13 +17,11 @@ export type Logged = {
   acknowledged: boolean;
 };
 
-/** What a log needs of a write, whoever decided its place. */
 type Write = Pick<LogEntry, "op" | "opId" | "shadow">;
 
 /**
- * One ordered log of writes and the keys it makes, in three states: `baseKeys` before the first entry
- * kept, `tip` after the last one, `shownKeys` after the last one that readers may see. So a rewind is:
- * cut the log, start from the base, apply what is left.
+ * An ordered log and three states of its keys: `baseKeys` before the first retained entry, `tip` after the last, and
+ * `shownKeys` after the last one visible to readers. A rewind truncates and replays from the base.
  */
 export type Log<Entry extends Position> = {
   base: Position;
@@ -36,9 +34,9 @@ export type Log<Entry extends Position> = {
   flushed: Position;
   /** Every write still in `entries`, so that a repeat of it is answered and not applied again. */
   readonly logged: Map<OpId, Logged>;
-  /** Counts changes of `shownKeys`, for whoever derives something from them. */
+  /** Incremented when `shownKeys` changes, for cache invalidation. */
   changes: number;
-  /** The write of an entry; null where the entry only takes a place. */
+  /** Null for a no-op entry. */
   readonly writeOf: (entry: Entry) => Write | null;
 };
 
@@ -89,7 +87,7 @@ export function entriesFrom<Entry extends Position>(
   return log.entries.slice(first, first + count);
 }
 
-/** True when the entries follow each other, in lsn and in epoch, from `prev` to at most `epoch`: another site's word is no proof. */
+/** Validates a peer's entries: consecutive LSNs after `prev`, with non-decreasing epochs up to `epoch`. */
 export function isRun(prev: Position, entries: readonly Position[], epoch: number): boolean {
   let last = prev;
   for (const entry of entries) {
@@ -99,7 +97,7 @@ export function isRun(prev: Position, entries: readonly Position[], epoch: numbe
   return last.epoch <= epoch;
 }
 
-/** Adds the entry after the end. The site's shadow follows. */
+/** Appends an entry and advances the shadow vector. */
 export function appendEntry<Entry extends Position>(site: Site, log: Log<Entry>, entry: Entry): void {
   const last = log.entries.at(-1) ?? log.base;
   assert(entry.lsn === last.lsn + 1 && entry.epoch >= last.epoch, siteRules.log);
@@ -109,7 +107,7 @@ export function appendEntry<Entry extends Position>(site: Site, log: Log<Entry>,
   const value = applyEntry(log.tip, write);
   log.logged.set(write.opId, { lsn: entry.lsn, value, acknowledged: false });
   site.shadow = mergeVectors(site.shadow, write.shadow);
-  // A later primary was asked for the same write, so it is not lost after all.
+  // The write was retried at a later primary, so it is not lost.
   if (site.discarded.length > 0) {
     site.discarded = site.discarded.filter(({ opId }) => opId !== write.opId);
   }
@@ -137,12 +135,11 @@ export function showTo<Entry extends Position>(
   }
 }
 
-/** Asserts that nobody is shown what the log does not hold. */
 export function holdShown<Entry extends Position>({ shownLsn, base, entries }: Log<Entry>): void {
   assert(shownLsn <= base.lsn + entries.length, siteRules.shown);
 }
 
-/** Cuts off everything after `lsn`. What readers saw of it they see no longer. */
+/** Removes the entries after `lsn`, rolling back the visible state if needed. */
 export function truncate<Entry extends Position>(log: Log<Entry>, lsn: number): void {
   for (const entry of log.entries.splice(lsn - log.base.lsn)) unlog(log, entry);
   log.tip = cloneKeys(log.baseKeys);
@@ -155,7 +152,7 @@ export function truncate<Entry extends Position>(log: Log<Entry>, lsn: number): 
   }
 }
 
-/** Starts anew from keys that stand for everything up to `position`; flushed once `flushTo` says so. */
+/** Resets the log to a snapshot at `position`. It counts as durable only after `flushTo`. */
 export function restartAt<Entry extends Position>(
   log: Log<Entry>,
   position: Position,
@@ -172,7 +169,7 @@ export function restartAt<Entry extends Position>(
   log.changes += 1;
 }
 
-/** Moves the older half of what the log may keep into the base, except what is not shown or on disk. */
+/** Compacts applied, durable entries into the base, retaining half the log limit. */
 export function fold<Entry extends Position>(log: Log<Entry>): void {
   const upTo = Math.min(endOf(log).lsn - limits.logEntries / 2, log.shownLsn, log.flushed.lsn);
   for (const entry of log.entries.splice(0, Math.max(0, upTo - log.base.lsn))) {

@@ -2,12 +2,12 @@ import { immutableBytes } from "../../kernel/json";
 import { limits } from "../../protocol/limits";
 import { copyPatienceMs, type Site } from "../site";
 
-/** How long what was sent to a replica or to the primary stays unanswered before it is sent again, in ms; then twice that. */
+/** Initial retransmission timeout; it doubles on each retry. */
 export const firstWaitMs = 500;
-/** Entries on their way to one replica at once. */
+/** Maximum entries in flight to one replica. */
 const windowEntries = 8 * limits.entriesPerMessage;
 
-/** What shipping a log to one replica needs to know, whatever the protocol. */
+/** Per-replica flow control and retransmission state. */
 export type SendWindow = {
   /** True once the two logs are known to agree up to `next`. */
   matched: boolean;
@@ -15,27 +15,24 @@ export type SendWindow = {
   next: number;
   /** When anything was last sent to it. */
   sentMono: number;
-  /** How long what is unanswered may wait before it is sent again. */
+  /** Current retransmission timeout. */
   waitMs: number;
   copySentMono: number | null;
 };
 
-/** True while an entry may follow those that are on their way; `arrivedLsn` is the last that has arrived for certain. */
+/** True if the window has room. `arrivedLsn` is the last entry known to have arrived. */
 export function hasRoom({ next }: SendWindow, arrivedLsn: number): boolean {
   return next - arrivedLsn <= windowEntries;
 }
 
-/**
- * True where what was sent at `sinceMono` has stayed unanswered too long and is to be sent again. From then on
- * it may take twice as long, at most one timeout.
- */
+/** True if a retransmission is due. Also doubles the wait, up to the failure timeout. */
 export function timesOut(sent: SendWindow, sinceMono: number, { now, view }: Site): boolean {
   if (now.mono - sinceMono < sent.waitMs) return false;
   sent.waitMs = Math.min(2 * sent.waitMs, view?.cluster.detector.timeoutMs ?? 0);
   return true;
 }
 
-/** True where a copy is to be sent now: none is on its way. Notes that one is. */
+/** Marks a snapshot as in flight. Returns false if one already is. */
 export function beginCopy(sent: SendWindow, site: Site): boolean {
   const { mono } = site.now;
   if (sent.copySentMono !== null && mono - sent.copySentMono < copyPatienceMs(site)) return false;

@@ -7,47 +7,43 @@ import { peersOf, persist, type Site, whenDurable } from "../site";
 import type { JournalRecord, KeptVersions } from "../types";
 import type { Held } from "./held";
 
-/** How deletions are forgotten (axis `repair.tombstoneMs`). */
+/** Garbage collection of tombstones (`repair.tombstoneMs`) and old versions. */
 export type Forgetting = {
-  /** Another round of anti-entropy: forgets what may be forgotten by now. */
+  /** Purges whatever is eligible. Runs once per anti-entropy round. */
   readonly round: () => void;
-  /** What a round tells the others for that. */
+  /** The fields that garbage collection adds to a digest. */
   readonly tells: () => Pick<SiteMessageOf<"digest">, "stampsFrom" | "waits" | "data" | "isNew">;
-  /** A peer has told its part. */
   readonly onDigest: (message: SiteMessageOf<"digest">) => void;
-  /** The deletions that were remembered after the last round. */
+  /** Tombstones left after the last round. */
   readonly remembered: () => number;
-  /** What is kept for functions that merge, and who lacks some of it. */
+  /** Versions retained for custom merge functions, and the peers that lack some. */
   readonly versions: () => KeptVersions | null;
 };
 
 type Told = Held["told"] extends ReadonlyMap<unknown, infer T> ? T : never;
 
-/** Deletions that one round forgets; the next goes on. */
 const atOnce = 256;
-/** Forgotten deletions that the trace can still name. */
+/** How many purged tombstones the trace can still name. */
 const forgottenKept = 2000;
 
-/** True where deletions are forgotten after a time, whoever has seen them. */
+/** True if tombstones expire by age, whether or not every site has seen them. */
 export function forgetsInTime({ view }: Site): boolean {
   return typeof view?.cluster.repair.tombstoneMs === "number";
 }
 
-/** Forgets deletions of `held`. */
 export function createForgetting(site: Site, held: Held, stamps: Stamps): Forgetting {
   let remembered = 0;
   let waits = Number.POSITIVE_INFINITY;
   const policy = () => site.view?.cluster.repair.tombstoneMs ?? "keep";
 
-  /** The age is reckoned from the deletion's own stamp, so a clock that is ahead forgets early. */
+  /** Age is measured from the tombstone's timestamp, so a fast clock purges early. */
   function isPast({ writes }: Grave, graceMs: number): boolean {
     return writes.every(({ wallMs }) => site.now.wall - wallMs >= graceMs);
   }
 
   /**
-   * Causal stability: every member has seen the deletion, and whatever a member had written by the time it
-   * said so is here. What is still to come was then written by somebody who knew of it, and is stamped
-   * later: that the deletion is forgotten changes nothing that anybody sees.
+   * Causal stability: every member has seen the deletion, and all they had written by then is here. Any future write
+   * follows the deletion and has a later timestamp, so purging is unobservable.
    */
   function stableOnes(graves: readonly Grave[]): readonly Grave[] {
     const mine = stamps.bound();
@@ -62,7 +58,7 @@ export function createForgetting(site: Site, held: Held, stamps: Stamps): Forget
     );
   }
 
-  /** Below this nobody stamps any more; null while somebody has not said. */
+  /** The cluster-wide timestamp floor; null until every site has reported one. */
   function lowestBound(): number | null {
     const told = peersOf(site).map((peer) => held.told.get(peer)?.stampsFrom ?? null);
     return [stamps.bound(), ...told].reduce((a, b) => (a === null || b === null ? null : Math.min(a, b)));
@@ -77,8 +73,8 @@ export function createForgetting(site: Site, held: Held, stamps: Stamps): Forget
   }
 
   /**
-   * What a site has told, whoever writes there has read. So once everybody has told of a version, and all that they
-   * had written by then is here, nobody can go on from what came before it.
+   * A site's writes build on every version it has advertised. Once all have advertised a version, and their earlier
+   * writes are here, its ancestors cannot be a merge base.
    */
   function forgetVersions(): void {
     const told = peersOf(site).map((peer) => held.told.get(peer));
@@ -129,7 +125,7 @@ export function createForgetting(site: Site, held: Held, stamps: Stamps): Forget
   };
 }
 
-/** A write that comes upon the key later has replaced this deletion, as far as the trace is concerned. */
+/** Remembers a purged tombstone, so that the trace can say what a later write replaced. */
 function note({ store, rule, forgotten }: Held, key: string): void {
   const version = store.version(rule, key);
   forgotten.delete(key);
@@ -150,30 +146,29 @@ function nextOf(graves: readonly Grave[], bound: number | null): number {
   return beyond.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
 }
 
-/** A site that has told what it has, and how low it may still stamp. */
+/** True if the peer has reported a timestamp floor and is not recovering from a lost disk. */
 function hasToldAll(one: Told | undefined): one is Told & { readonly stampsFrom: number } {
   return one !== undefined && one.stampsFrom !== null && !one.isNew;
 }
 
 /**
- * The wall clock that this site stamps its writes with. A clock may be put back, also while the site is
- * down; so what it has told of itself is on disk first, and no later write is stamped any lower.
+ * The write timestamp source. Clocks can go back, even across a restart, so a floor is persisted before it is
+ * advertised and no later write is stamped below it.
  */
 export type Stamps = {
-  /** The stamp of a write of now. */
+  /** The timestamp for a new write. */
   readonly wall: () => number;
-  /** No write to come is stamped lower; null while nobody had to know. */
+  /** The durable floor; null until one is needed. */
   readonly bound: () => number | null;
-  /** Somebody waits for the bound to be above `wallMs`: raises it there if the clock has come so far. */
+  /** Raises the floor above `wallMs`, if the clock has passed it. */
   readonly passBy: (wallMs: number) => void;
-  /** Another site has let go of what is below. */
+  /** Adopts the floor of a peer that has purged below it. */
   readonly raise: (wallMs: number) => void;
-  /** What a compact journal must say, and its inverse. */
+  /** The floor's records for a compacted journal; `restore` reads them back. */
   readonly journal: () => readonly JournalRecord[];
   readonly restore: (wallMs: number) => void;
 };
 
-/** Nothing has been told. */
 export function createStamps(site: Site): Stamps {
   let least: number | null = null;
   let onDisk: number | null = null;

@@ -11,21 +11,21 @@ import type { Vector } from "../../protocol/vector";
 import type { View } from "../../protocol/view";
 import { record, type Site } from "../site";
 
-/** What the parts of this mode share: the data, and the incarnation in which its disk was new. */
+/** State shared by the active-active components. `life` is the incarnation that created this disk. */
 export type Held = {
   store: MergeStore;
   /** The merge rule that answers clients; all rules are kept whichever it is. */
   rule: MergeRule;
   life: number;
-  /** The disk was lost, and nobody has told yet what the others know. */
+  /** True after a lost disk, until the site has caught up with a peer. */
   isNew: boolean;
-  /** The deletions of keys that were forgotten here, for the trace alone. Bounded, and lost at a restart. */
+  /** Purged tombstones, for the trace only. Bounded and not persisted. */
   readonly forgotten: Map<string, string>;
-  /** The stream in which each peer writes now, and what it has seen, as it has said itself last. */
+  /** Each peer's latest digest. */
   readonly told: Map<SiteId, Told>;
 };
 
-/** `stampsFrom`: it stamps no later write lower; null where it has not said. `isNew`: it has lost its disk. */
+/** `stampsFrom`: the peer's timestamp floor, if reported. `isNew`: it has lost its disk. */
 type Told = {
   readonly stream: string;
   readonly seen: Vector;
@@ -42,14 +42,11 @@ export function streamsOf(site: Site, { store, told }: Held): readonly string[] 
 /** The merge rule of a view, which is in force for as long as its data is kept. */
 export function ruleOf(view: View | null): MergeRule {
   const merge = view?.cluster.merge ?? "lww";
-  // Under `certify` another mode serves; what it takes over is what the clocks have chosen.
+  // `certify` runs in the consensus mode, which inherits the last-write-wins values.
   return merge === "certify" ? "lww" : merge;
 }
 
-/**
- * Lets `change` bring a write into the store and traces what it met and what shows now, under the rule
- * that serves.
- */
+/** Runs `change` and traces the write with the versions visible before and after, under the serving rule. */
 export function traced<T extends { readonly op: ReplicatedOp } | null>(
   site: Site,
   held: Held,
@@ -90,7 +87,7 @@ export function traced<T extends { readonly op: ReplicatedOp } | null>(
   return done;
 }
 
-/** The writes that stand side by side under a rule, or behind the one shown, where nobody has chosen. */
+/** Ids of a key's unresolved siblings or conflicting revisions. */
 function unsettled(store: MergeStore, rule: MergeRule, key: string): string[] {
   if (!isSiblingRule(rule) && rule !== "revision-tree") return [];
   const { value, beside = [], conflicts = valuesIn(value) } = store.read(rule, key);

@@ -8,16 +8,16 @@ import { type Held, traced } from "./held";
 import type { Offset } from "./offset";
 import type { Repair } from "./repair";
 
-/** Other sites' writes, from wherever they come, on their way into the store. */
+/** Receives replicated writes into the store. */
 export type Intake = {
   readonly receive: (from: SiteId, ops: readonly ReplicatedOp[]) => void;
   /** True while writes wait for others of their stream. */
   readonly hasGaps: () => boolean;
-  /** Time has passed: what waited for the clock may take effect now. */
+  /** Applies writes that were waiting for the local clock. */
   readonly tick: () => void;
 };
 
-/** Kinds of refusals, by origin, that are counted at a time. */
+/** Maximum number of (origin, reason) counters. */
 const refusalsCounted = 100;
 
 /** Takes writes in, each stream in order, journals them and asks for those that are missing. */
@@ -25,20 +25,20 @@ export function createIntake(site: Site, held: Held, repair: Repair, offset: Off
   const inbox = createInbox((op) => held.store.isDue(op) && offset.isNear(op.hlc));
   const refused = new Map<string, number>();
 
-  /** Says so the first time and every hundredth, so that a flood of bad writes does not flood the trace. */
+  /** Traces the first refusal and every hundredth, so that bad writes cannot flood the trace. */
   function countRefusal(op: ReplicatedOp, refusal: ApplyRefusal): void {
     const name = `${op.origin} ${refusal}`;
     const count = (refused.get(name) ?? 0) + 1;
-    // Names that a hostile site makes up are without number.
+    // A hostile site can invent unlimited origins.
     if (refused.size >= refusalsCounted) refused.clear();
     refused.set(name, count);
     if (count % 100 === 1)
       note(site, `Refused ${op.opId} from ${refusedFrom(op.origin, refusal)}; ${count} so far.`);
   }
 
-  /** Gives one write to the store; true when it was taken in. */
+  /** Tries to apply a write. `early`: it must wait. `done`: a duplicate, or refused. */
   function take(op: ReplicatedOp): "applied" | "early" | "done" {
-    // A third of what anti-entropy brings has come already.
+    // Fast path: a third of anti-entropy writes are duplicates.
     if ((held.store.seen()[streamOf(op.origin, op.actor)] ?? 0) >= op.seq) return "done";
     let outcome: "applied" | "early" | "done" = "done";
     if (!offset.isNear(op.hlc)) {
@@ -57,7 +57,7 @@ export function createIntake(site: Site, held: Held, repair: Repair, offset: Off
     return outcome;
   }
 
-  /** Takes a write and then those that waited for it. */
+  /** Applies a write, then any that it unblocks. */
   function takeInOrder(first: ReplicatedOp): ReplicatedOp[] {
     const outcome = take(first);
     if (outcome === "early") inbox.hold(streamOf(first.origin, first.actor), first);
@@ -65,7 +65,6 @@ export function createIntake(site: Site, held: Held, repair: Repair, offset: Off
     return [first, ...takeWaiting()];
   }
 
-  /** Takes those that need not wait any longer. */
   function takeWaiting(): ReplicatedOp[] {
     const taken: ReplicatedOp[] = [];
     for (let op = inbox.next(); op !== null; op = inbox.next()) if (take(op) === "applied") taken.push(op);
@@ -103,7 +102,7 @@ export function createIntake(site: Site, held: Held, repair: Repair, offset: Off
   };
 }
 
-/** Writes that came before others of their stream, or that they depend on: messages overtake each other. Bounded. */
+/** A bounded buffer for writes that arrived before their predecessors or dependencies. */
 type Inbox = {
   readonly hold: (stream: string, op: ReplicatedOp) => void;
   /** Takes out a write that need not wait any longer, if there is one. */
@@ -133,7 +132,7 @@ function createInbox(isDue: (op: ReplicatedOp) => boolean): Inbox {
   };
 }
 
-/** What is wrong with what another site has sent, in words; its name is for tests and for counting. */
+/** User-facing text for each refusal code. */
 const words: Readonly<Record<ApplyRefusal, string>> = {
   UPDATE_UNREADABLE: "Yjs cannot read it",
   UPDATE_FORGED: "it edits under another site's Yjs client id",

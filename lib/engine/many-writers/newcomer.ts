@@ -12,17 +12,16 @@ import { forgetsInTime, type Stamps } from "./forgetting";
 import type { Held } from "./held";
 
 /**
- * A site that has lost its disk. What the others have let go of it may know no more, so it serves nobody
- * until it has seen all that one of them had (as a replaced instance of Redis Active-Active).
+ * Blocks requests after a lost disk until the site has caught up with one peer, since peers may have purged
+ * tombstones it once held (like a replaced Redis Active-Active instance).
  */
 export type Newcomer = {
-  /** Why it serves nobody now; null where it does. */
+  /** Null once the site may serve. */
   readonly refusal: () => Refusal | null;
-  /** Others have told, or sent, something: perhaps that was all. */
+  /** Checks whether the site has caught up. */
   readonly look: () => void;
 };
 
-/** Watches over `held.isNew`. */
 export function createNewcomer(site: Site, held: Held, stamps: Stamps): Newcomer {
   return {
     refusal() {
@@ -34,7 +33,7 @@ export function createNewcomer(site: Site, held: Held, stamps: Stamps): Newcomer
       if (!held.isNew) return;
       const told = peersOf(site).map((peer) => held.told.get(peer));
       const teacher = told.find((one) => one?.isNew === false && covers(held.store.seen(), one.seen));
-      // Where all have lost their disks there is nobody to learn from, and nothing to learn.
+      // If every site lost its disk, there is nothing to catch up with.
       if (teacher === undefined && !told.every((one) => one?.isNew)) return;
       held.isNew = false;
       persist(site, [{ type: "life", incarnation: held.life }]);
@@ -44,7 +43,7 @@ export function createNewcomer(site: Site, held: Held, stamps: Stamps): Newcomer
   };
 }
 
-/** The values held here that have no place in a mode that keeps one of each key. */
+/** Siblings that are lost on switching to a single-value mode. */
 export function lostBeside(
   site: Site,
   { store, rule }: Held,
@@ -60,7 +59,7 @@ export function lostBeside(
   }));
 }
 
-/** This site's own writes that a copy about to replace everything does not contain. */
+/** This site's own writes that the incoming snapshot lacks. */
 export function lostTo(site: Site, held: Held, copy: Copy): readonly DiscardedWrite[] {
   const me = site.identity.site;
   const { epoch } = site.leadership;
@@ -76,10 +75,7 @@ export function lostTo(site: Site, held: Held, copy: Copy): readonly DiscardedWr
   return [...unreceived, ...lostBeside(site, held, isLost)];
 }
 
-/**
- * Merges a copy in, and traces the writes that come with it and what each met. Where deletions are forgotten in
- * time it may bring deleted values back: such a write met its deletion and is shown all the same.
- */
+/** Merges a snapshot and traces its writes. If tombstones expire by age, this can resurrect deleted values. */
 export function mergeIn(site: Site, held: Held, from: SiteId, copy: MergeCopy): UpdateRefusal | null {
   const forgets = forgetsInTime(site);
   const back = forgets ? held.store.returning(copy) : [];
@@ -108,7 +104,7 @@ function noteReturn(site: Site, held: Held, from: SiteId, { key, write }: Stampe
   );
 }
 
-/** A copy has values, not operations: what its author did to make this one is told by his own trace. */
+/** Snapshots hold values, so this traces a put or delete. The origin's trace has the real operation. */
 function trace(site: Site, held: Held, { key, value, write }: StampedKey, before: string | null): void {
   const { opId: op, stream, seq, shadow, wallMs } = write;
   const { epoch } = site.leadership;

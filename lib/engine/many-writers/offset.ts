@@ -6,24 +6,23 @@ import { cityOf, listOf, seconds } from "../../protocol/words";
 import { roundsForAll } from "../partners";
 import { note, peersOf, type Site, send } from "../site";
 
-/** How far the clocks of the sites may be apart under `lww-hlc` (CockroachDB's `--max-offset`). */
+/** Enforces the maximum clock offset under `lww-hlc` (CockroachDB's `--max-offset`). */
 export type Offset = {
   /** False for a stamp that is too far ahead: what carries it waits until the clock here is near. */
   readonly isNear: (hlc: Hlc) => boolean;
-  /** A write that must wait for this clock has come. */
+  /** Traces a write deferred because its timestamp is too far ahead. */
   readonly holdBack: (op: ReplicatedOp) => void;
-  /** A peer tells its clock: it is told so where that is too far ahead. */
+  /** Warns a peer whose clock is too far ahead. */
   readonly compare: (peer: SiteId, wallMs: number) => void;
   /** A peer says that this site's clock is too far ahead of its own. */
   readonly onTold: (peer: SiteId, byMs: number) => void;
-  /** Why this site may take no write now; null while fewer than half of the others say so. */
+  /** Refuses writes once most peers report this clock as too far ahead. */
   readonly refusal: () => Refusal | null;
 };
 
-/** A complaint counts for so many rounds of anti-entropy after it was last heard. */
+/** Anti-entropy rounds for which a warning stays valid. */
 const roundsRemembered = 3;
 
-/** Nobody has complained. */
 export function createOffset(site: Site): Offset {
   const told = new Map<SiteId, { readonly byMs: number; readonly mono: number }>();
   let heldBack = 0;
@@ -36,7 +35,7 @@ export function createOffset(site: Site): Offset {
   const aheadMs = (clockMs: number) => clockMs - site.now.wall;
   const isFar = (clockMs: number) => aheadMs(clockMs) > (limit() ?? Number.POSITIVE_INFINITY);
 
-  /** Who has complained of late. */
+  /** Recent warnings, as [peer, offset in ms]. */
   function complaints(): readonly [SiteId, number][] {
     const patienceMs = roundsRemembered * roundsForAll(site) * (site.view?.cluster.repair.antiEntropyMs ?? 0);
     return peersOf(site).flatMap((peer): [SiteId, number][] => {

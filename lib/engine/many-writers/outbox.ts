@@ -32,21 +32,20 @@ export function opsOf(batch: readonly LoggedOp[]): ReplicatedOp[] {
   return batch.map(({ op }) => op);
 }
 
-/** Writes of this site on their way to its own disk, and from there to every member. */
+/** Holds local writes until they are durable, then broadcasts them. */
 export type Outbox = {
   /** Adds a write that has just been persisted. */
   readonly add: (logged: LoggedOp) => void;
   /** Sends everything that is on disk by now. */
   readonly flush: () => void;
-  /** True while a write of the key made here is not on disk, so that a crash could still take it back. */
+  /** True while a local write to the key is not yet durable. */
   readonly mayVanish: (key: string) => boolean;
-  /** False while a message more is about to follow. */
   readonly isEmpty: () => boolean;
 };
 
 type Waiting = { readonly logged: LoggedOp; readonly persistSeq: number; readonly generation: number };
 
-/** An empty outbox. What the journal committed in one go leaves in as few messages as it fits in. */
+/** Each group commit is sent in as few messages as possible. */
 export function createOutbox(site: Site): Outbox {
   const waiting: Waiting[] = [];
   return {

@@ -10,27 +10,27 @@ import type { Held } from "./held";
 import type { Offset } from "./offset";
 import { batchesOf, type Outbox, opsOf } from "./outbox";
 
-/** Anti-entropy: sites tell each other what they have seen and send each other what is missing. */
+/** Anti-entropy: sites exchange version vectors and send each other the missing writes. */
 export type Repair = {
-  /** Tells a peer what has been seen here, and asks it for what is missing. Not more often than is of use. */
+  /** Sends a digest that requests missing writes. Rate-limited. */
   readonly ask: (peer: SiteId) => void;
   /** The link to a peer has come up. */
   readonly greet: (peer: SiteId) => void;
-  /** Compares notes with the partners of this round, however recently they were told. */
+  /** Sends digests to this round's partners, ignoring the rate limit. */
   readonly round: () => void;
   readonly onDigest: (from: SiteId, message: SiteMessageOf<"digest">) => void;
-  /** A peer sends what others wrote: it is answering, and more may follow. */
+  /** Notes that a peer is answering a request, and more may follow. */
   readonly onAnswer: () => void;
 };
 
-/** A burst of reordered datagrams asks once; an answer is on its way for at least this long. */
+/** Minimum gap between requests, so that a burst of reordered datagrams triggers only one. */
 const askEveryMs = 100;
 /** In a large pod all would answer with the same writes: another peer is asked only after this long without an answer. */
 const answerMs = 500;
-/** A copy is large: a peer gets one at most this often, and the next digest asks for what it still lacks. */
+/** Minimum gap between snapshots to one peer. Its next digest requests whatever it still lacks. */
 const copyEveryMs = 2_000;
 
-/** Anti-entropy of `held`. Other sites' writes are sent on too, so a cut with a way round it heals by gossip. */
+/** Also relays other sites' writes, so gossip routes around a cut link. */
 export function createRepair(
   site: Site,
   held: Held,
@@ -51,12 +51,12 @@ export function createRepair(
     return true;
   }
 
-  /** What a crash could still take back nobody hears of: its number would name another write afterwards. */
+  /** Waits for the disk: after a crash, a lost write's sequence number would be reused. */
   function sendDurable(peer: SiteId, message: SiteMessage, lane: "replication" | "stream"): void {
     whenDurable(site, () => send(site, peer, message, lane));
   }
 
-  /** In a large pod a site only tells, and whoever lacks something asks one of those that told it. */
+  /** In a large pod periodic digests only advertise; a site that is behind pulls from one sender. */
   function tell(peer: SiteId, asks: boolean): void {
     askedMono.set(peer, site.now.mono);
     const { generation } = site;
@@ -95,8 +95,8 @@ export function createRepair(
   }
 
   /**
-   * What a peer is to be sent for it to lack nothing. Where it takes in one write of this site after the other, the
-   * latest are still on their way: a message more is about to follow, and shows it whether one was lost.
+   * The writes a peer lacks. While it is keeping up with this site's stream, that stream is left out: the latest
+   * writes are in flight, and the next message reveals any gap.
    */
   function missingAt(peer: SiteId, seen: Vector): ReturnType<MergeStore["missingFor"]> {
     const { stream, seen: ours, missingFor } = held.store;
@@ -139,7 +139,7 @@ export function createRepair(
       if (message.asks !== false) answer(from, missing);
       const ours = held.store.seen();
       if (isNew === true || !covers(ours, seen)) ask(from);
-      // The same writes, and yet not the same data: one has forgotten a deletion that the other never saw.
+      // Same writes but different data: one site purged a tombstone that the other never saw.
       else if (data !== undefined && covers(seen, ours) && data !== dataDigestOf(held)) giveCopy(from);
     },
   };

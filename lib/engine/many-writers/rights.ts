@@ -10,11 +10,11 @@ import type { Request } from "../types";
 import { type Held, traced } from "./held";
 import type { Outbox } from "./outbox";
 
-/** Bounded counters: writes that wait for rights of other sites, and passing one's own on. */
+/** Escrow for bounded counters: transfers decrement rights between sites. */
 export type Rights = {
-  /** Asks whoever holds rights for them, and keeps the request; false where nobody could help. */
+  /** Requests rights from peers and queues the write. Returns false if they hold too few. */
   readonly wait: (request: Request, op: WriteOperation, refusal: Refusal) => boolean;
-  /** A peer wants rights: it gets what this site has, up to what it asked for. */
+  /** Transfers up to the requested amount to a peer. */
   readonly onAsked: (message: SiteMessageOf<"rights">) => void;
   /** Other sites' writes have come in: waiting requests may have their rights now. */
   readonly retry: () => void;
@@ -29,7 +29,6 @@ type Waiting = {
   readonly sinceMono: number;
 };
 
-/** `again` carries a waiting write out once more. */
 export function createRights(
   site: Site,
   held: Held,

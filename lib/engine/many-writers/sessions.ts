@@ -11,19 +11,19 @@ import type { Request } from "../types";
 import type { Held } from "./held";
 
 /**
- * Session guarantees by token (Terry et al. 1994): a session brings along what it has written and read,
- * and a site serves it once it has as much of that as the axis `session` asks for.
+ * Session guarantees (Terry et al. 1994). A token carries the session's read and write vectors, and a request waits
+ * until the site covers those that the `session` setting requires.
  */
 export type Sessions = {
   /** Runs `run` as soon as this site may serve the request, at once where it may now. */
   readonly admit: (request: Request, run: () => void) => void;
-  /** Other sites' writes have come in. */
+  /** Rechecks waiting requests after replicated writes arrive. */
   readonly retry: () => void;
   /** Refuses what has waited too long. */
   readonly tick: () => void;
-  /** What every site must have before a write of this request: null where nothing orders it. */
+  /** The write's causal dependencies, or null. */
   readonly depsOf: (request: Request) => Vector | null;
-  /** What an answer adds to the session's token: nothing where no guarantee asks for one. */
+  /** The token update for a response; empty if no guarantee needs one. */
   readonly mark: (seen: () => Vector) => { readonly mark?: SessionMark };
 };
 
@@ -34,13 +34,13 @@ type Waiting = {
   readonly sinceMono: number;
 };
 
-/** Nobody waits. A wait is at most one heartbeat. */
+/** Requests wait for at most one heartbeat. */
 export function createSessions(site: Site, held: Held): Sessions {
   let waiting: readonly Waiting[] = [];
   const axis = () => site.view?.cluster.session ?? [];
   const isAsked = () => axis().some((each) => each !== "sticky");
 
-  /** What the session has done before that this operation must not fall behind. */
+  /** The vector this site must cover before serving the request. */
   function needOf({ op, token: { past } }: Request): Vector {
     if (past === undefined || past.generation !== site.generation) return {};
     const isRead = op.f === "get";

@@ -10,21 +10,21 @@ import { peersOf, type Site } from "../site";
 import type { OneWriter } from "./state";
 import { acknowledgedLsn, aloneForMs, awaited } from "./sync-set";
 
-/** Why a primary that may act accepts no write now, before it has changed anything; null when it does. */
+/** Admission control: why the primary refuses a write before logging it, or null. */
 export function whyNotAccepting(writer: OneWriter): Refusal | null {
   return whyGuarded(writer) ?? whyFull(writer);
 }
 
 /**
- * Redis' `min-replicas-to-write`: without enough replicas that were heard from lately a primary accepts
- * nothing, so one that is cut off acknowledges for no longer than `maxLagMs`, and one whose replicas crash not at all.
+ * Redis's `min-replicas-to-write`. A partitioned primary stops accepting writes after `maxLagMs`; one whose replicas
+ * crash stops at once.
  */
 function whyGuarded({ site, replicas }: OneWriter): Refusal | null {
   const cluster = site.view?.cluster;
   if (cluster?.mode !== "active-passive" || cluster.guard.replicas === 0) return null;
   const { replicas: wanted, maxLagMs } = cluster.guard;
   const heard = peersOf(site).filter((peer) => {
-    // A connection that was closed counts no longer, however lately it brought a word.
+    // A closed connection does not count, however recent its last message.
     if (site.linkUp.get(peer) === false) return false;
     const heardMono = replicas.get(peer)?.heardMono ?? Number.NEGATIVE_INFINITY;
     return site.now.mono - heardMono <= maxLagMs;
@@ -35,7 +35,7 @@ function whyGuarded({ site, replicas }: OneWriter): Refusal | null {
   return { error: "NO_REPLICAS", why };
 }
 
-/** What waits for its acknowledgement is kept in the log whatever its limit, so it must be bounded itself. */
+/** Unacknowledged entries cannot be compacted, so their number is bounded. */
 function whyFull({ log }: OneWriter): Refusal | null {
   if (endOf(log).lsn - log.shownLsn < limits.logEntries / 2) return null;
   return { error: "TOO_BUSY", why: `${limits.logEntries / 2} writes already wait to be acknowledged.` };
@@ -64,7 +64,7 @@ export function divergedSentence({ site, log }: OneWriter, from: SiteId, fork: P
   return `${start}: ${me} left the history of ${upstream} after ${placeOf(fork)}.`;
 }
 
-/** Why this replica takes no part and serves no reads of its own; null when it does. */
+/** Why this replica is detached (diverged or resyncing), or null. */
 export function whyOut(writer: OneWriter): Refusal | null {
   const { out } = writer;
   if (out === null) return null;
@@ -74,12 +74,12 @@ export function whyOut(writer: OneWriter): Refusal | null {
   return { error: "REBUILDING", why: `This site is copying its data from ${cityOf(out.from)}.` };
 }
 
-/** True where the reign that names this site began before it started. */
+/** True if the epoch belongs to an earlier incarnation of this site. */
 function isOfEarlierLife({ leadership, beats, epochAtStart }: Site): boolean {
   return leadership.epoch <= epochAtStart && !beats.granted;
 }
 
-/** The role of a one-writer site, and why. */
+/** The site's role and the reason for it. */
 export function standing(writer: OneWriter): RoleStanding {
   const { site, out } = writer;
   const { leadership, beats } = site;

@@ -8,13 +8,10 @@ import { wakeReads } from "./reads";
 import type { OneWriter } from "./state";
 import { coldStandby } from "./tail";
 
-/** Waits shorter than this are taken together. */
+/** Shorter waits are batched. */
 const leastTimerMs = 5;
 
-/**
- * Shows readers what is on disk, one entry after the other where the pace is limited. What was received
- * goes to the disk meanwhile, and is acknowledged as far as that.
- */
+/** Applies durable entries, subject to any rate limit. Receiving and flushing continue independently. */
 export function applyFlushed(writer: OneWriter): void {
   if (isDormant(writer)) return;
   const { site, log, applying } = writer;
@@ -29,7 +26,9 @@ export function applyFlushed(writer: OneWriter): void {
   settlePreparing(writer);
 }
 
-/** This site has just been named primary: what it has received it applies first, and a cold standby is restored. */
+/**
+ * Runs on a leadership change. A new primary first applies its backlog; a cold standby first restores its base image.
+ */
 export function prepareReign(writer: OneWriter): void {
   const { site, applying } = writer;
   const { primary } = site.leadership;
@@ -45,7 +44,7 @@ export function prepareReign(writer: OneWriter): void {
   site.preparing = whyPreparing(writer);
 }
 
-/** The end of what this site did not write in its own reign: what it does write is shown once it is acknowledged. */
+/** The last LSN from before this site's tenure. Its own writes become visible only when acknowledged. */
 function inheritedLsn({ site, reign }: OneWriter): number {
   const own = reign === null ? undefined : site.history.at(-1);
   return own === undefined ? Number.POSITIVE_INFINITY : own.beginLsn - 1;
@@ -56,7 +55,7 @@ function applyAtPace(writer: OneWriter, gapMs: number): void {
   const { mono } = site.now;
   let lsn = log.shownLsn;
   while (lsn < log.flushed.lsn) {
-    // Where the pace has just risen, what is being applied does not wait for the old one.
+    // A raised rate also applies to the entry in progress.
     applying.doneMono = Math.min(applying.doneMono ?? Number.POSITIVE_INFINITY, mono + gapMs);
     if (applying.doneMono > mono) break;
     lsn += 1;
@@ -76,7 +75,7 @@ function showUpTo(writer: OneWriter, lsn: number): void {
   if (site.view?.cluster.ack === "remote-apply") atEnd(site, writer.acknowledgeUpstream);
 }
 
-/** How many more entries this site takes before it has shown some: what waits to be applied is bounded too. */
+/** Remaining capacity of the apply backlog, in entries. */
 export function roomOf(writer: OneWriter): number {
   const { log } = writer;
   return isDormant(writer)
@@ -96,7 +95,7 @@ export function isDormant({ site }: OneWriter): boolean {
   return site.view?.cluster.standby === "cold" && !isNamedPrimary(site);
 }
 
-/** Entries applied in a second; null is without a limit. Only what a site did not write itself is applied. */
+/** Apply rate in entries per second, or null if unlimited, as on a primary. */
 function paceOf({ site, applying, reign }: OneWriter): number | null {
   if (reign !== null) return null;
   const { applyPerSec } = site;
@@ -104,7 +103,7 @@ function paceOf({ site, applying, reign }: OneWriter): number | null {
   return Math.min(coldStandby.replayPerSec, applyPerSec ?? coldStandby.replayPerSec);
 }
 
-/** Once everything is applied the coordinator is asked for the word to begin; until it comes this site does not act. */
+/** Once the backlog is applied, sends a heartbeat to request the grant. */
 function settlePreparing(writer: OneWriter): void {
   const { site } = writer;
   if (site.preparing === null) return;
@@ -113,7 +112,7 @@ function settlePreparing(writer: OneWriter): void {
   if (why === null) writer.beatNow();
 }
 
-/** Whoever grants reigns has answered: nothing keeps a site that has applied everything from beginning its own. */
+/** On a heartbeat reply, ends preparation if the backlog is applied. */
 export function endPreparing(writer: OneWriter): void {
   const { site, applying } = writer;
   if (site.preparing === null || whyPreparing(writer) !== null) return;

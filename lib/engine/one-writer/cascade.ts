@@ -7,9 +7,8 @@ import { addReign, reignAt } from "./reigns";
 import type { OneWriter } from "./state";
 
 /**
- * Whose log `child` follows: as the axis `upstream` has it, else the primary's. Null for the primary and
- * while there is none. A primary heads its tree whatever upstream it was given as a standby, so a tree
- * without cycles stays one after every promotion.
+ * The site `child` replicates from: its configured `upstream`, or the primary. Null for the primary or without one. A
+ * primary ignores its own upstream, so promotion cannot create a cycle.
  */
 export function parentOf(site: Site, child: SiteId): SiteId | null {
   const { primary } = site.leadership;
@@ -29,17 +28,14 @@ export function childrenOf(site: Site): readonly SiteId[] {
   return peersOf(site).filter((peer) => parentOf(site, peer) === site.identity.site);
 }
 
-/**
- * True where this site may send its log on: it leads, or its own log is known to be a part of the
- * reigning primary's. A standby sends what it has received, and waits for nobody.
- */
+/** True for the primary, and for a standby whose log is known to be a prefix of the primary's. */
 export function ships({ site, upstream }: OneWriter): boolean {
   return isNamedPrimary(site) ? leads(site) : upstream.joined;
 }
 
 /**
- * True where a log that goes on after the end of this standby's may yet be the primary's: then it is only
- * ahead. It is not where an older epoch wrote past the end that the primary had in its own.
+ * True if a child's longer log may still be a prefix of the primary's. It has diverged if an older epoch wrote past
+ * the primary's end.
  */
 export function isOnlyAhead(writer: OneWriter, fork: Position, history: readonly Reign[]): boolean {
   const { site, log, upstream } = writer;
@@ -49,8 +45,8 @@ export function isOnlyAhead(writer: OneWriter, fork: Position, history: readonly
 }
 
 /**
- * The history that a child is measured by. A standby learns of a reign with its first write; where there
- * is none yet, the reign begins where the log of the primary ended.
+ * The history to compare a child against. A standby learns of a tenure from its first write; before that, the tenure
+ * is taken to start at the end of the primary's log.
  */
 export function historyFor({ site, log }: OneWriter, fork: Position): Reign[] {
   const { epoch, primary } = site.leadership;

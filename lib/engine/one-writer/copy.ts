@@ -9,7 +9,7 @@ import { cutReigns, forkOf, lineageOf, type WriterLog } from "./reigns";
 
 type LogCopy = Extract<Copy, { kind: "log" }>;
 
-/** Everything that readers see here, for a site whose log does not reach this one's. */
+/** A snapshot of the visible state, for a full sync. */
 export function logCopy(site: Site, log: WriterLog): LogCopy {
   return copyAt(site, shownOf(log), log.shownKeys);
 }
@@ -24,7 +24,7 @@ export function journalOf(site: Site, log: WriterLog): readonly JournalRecord[] 
   ];
 }
 
-/** Replaces the log by a copy. */
+/** Replaces the log with a snapshot. */
 export function installLog(site: Site, log: WriterLog, copy: Copy): void {
   if (copy.kind !== "log") return;
   restartAt(log, copy.position, copy.keys);
@@ -32,26 +32,25 @@ export function installLog(site: Site, log: WriterLog, copy: Copy): void {
   site.shadow = mergeVectors(site.shadow, copy.shadow);
 }
 
-/** The entries of this log that a copy of the same generation leaves out: whatever comes after the fork. */
+/** Local entries after the fork with a snapshot of the same generation. */
 export function entriesBeyond(site: Site, log: WriterLog, copy: Copy): readonly LogEntry[] {
   if (copy.kind !== "log") return [];
   const fork = forkOf(lineageOf(site, log), { history: copy.history, end: copy.position });
   return log.entries.filter(({ lsn }) => lsn > fork.lsn);
 }
 
-/** The entries of this log that the maker of a later generation's copy had not seen: positions begin anew there. */
+/** Local entries missing from a later generation's snapshot. Compares vectors, since positions restart. */
 export function entriesUnseen(log: WriterLog, copy: Copy): readonly LogEntry[] {
   const seen = copy.kind === "merge" ? copy.past : copy.shadow;
   return log.entries.filter(({ shadow }) => !covers(seen, shadow));
 }
 
-/** The lasting form of an entry that was lost. */
 export function discardedWrite(entry: LogEntry, acknowledged: boolean, why: string): DiscardedWrite {
   const { opId, op, epoch, lsn } = entry;
   return { opId, op, position: { epoch, lsn }, acknowledged, why };
 }
 
-/** True when a copy brings something that this log does not hold already. */
+/** True if the snapshot holds entries that this log lacks. */
 export function bringsMore(site: Site, log: WriterLog, copy: Copy): boolean {
   if (copy.kind !== "log") return false;
   const fork = forkOf(lineageOf(site, log), { history: copy.history, end: copy.position });

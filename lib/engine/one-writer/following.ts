@@ -17,7 +17,7 @@ import { resume, ship } from "./shipping";
 import { nothingHeard, type OneWriter } from "./state";
 import { stageOf } from "./sync-set";
 
-/** A reign begins in which another site is primary, or nobody, or there is another upstream: nothing is known of its log. */
+/** Resets replication after a change of primary or upstream. */
 export function beginFollowing(writer: OneWriter): void {
   const { mono } = writer.site.now;
   writer.upstream = { ...nothingHeard, site: upstreamOf(writer), sinceMono: mono };
@@ -42,7 +42,7 @@ export function askToFollow(writer: OneWriter): void {
   send(site, from, { type: "follow", ...fields }, "replication");
 }
 
-/** Asks again when nothing has come from the upstream for clearly longer than its streams stay quiet. */
+/** Repeats the follow request after 1.5 heartbeats of silence, or retries a pending full sync. */
 export function tickFollowing(writer: OneWriter): void {
   const { site, upstream, out } = writer;
   if (site.view === null) return;
@@ -54,7 +54,7 @@ export function tickFollowing(writer: OneWriter): void {
   if (site.now.mono - lastMono >= 1.5 * site.view.cluster.detector.heartbeatMs) askToFollow(writer);
 }
 
-/** Entries from the upstream: appended where they follow on this log, asked for again where they do not. */
+/** Appends entries that extend this log. On a gap or mismatch, requests the stream again. */
 export function onAppend(writer: OneWriter, from: SiteId, message: SiteMessageOf<"append">): void {
   const { site, log, upstream } = writer;
   const { prev, prevBy, entries, end } = message;
@@ -88,7 +88,7 @@ export function onAppend(writer: OneWriter, from: SiteId, message: SiteMessageOf
   });
 }
 
-/** The primary's log no longer reaches back to this one: start from its copy. True when it was taken. */
+/** Installs the upstream's snapshot. Returns false if it was ignored. */
 export function onCopy(writer: OneWriter, from: SiteId, message: SiteMessageOf<"copy">): boolean {
   const { site, log } = writer;
   const isAwaited = writer.out?.kind === "copying";
@@ -100,7 +100,7 @@ export function onCopy(writer: OneWriter, from: SiteId, message: SiteMessageOf<"
   return true;
 }
 
-/** This log cannot be cut so far back. Asked again only when the copy has had time to come. */
+/** Requests a full sync, unless one may still be in flight. */
 export function askForCopy({ site, upstream }: OneWriter, from: SiteId, generation: number): void {
   const { mono } = site.now;
   if (mono - upstream.copyAskedMono < copyPatienceMs(site)) return;
@@ -129,10 +129,7 @@ export function showWhenDurable(writer: OneWriter): void {
   });
 }
 
-/**
- * What this replica can testify about its upstream: whether anything of the stream has come lately.
- * A stream is never quiet for longer than a heartbeat, so two without a word mean that it is broken.
- */
+/** Stream health for the coordinator. Streams send at least once per heartbeat, so two missed mean broken. */
 export function upstreamHealth(writer: OneWriter): Heartbeat["upstream"] {
   const { site, upstream } = writer;
   const from = upstreamOf(writer);
@@ -141,7 +138,7 @@ export function upstreamHealth(writer: OneWriter): Heartbeat["upstream"] {
   return { site: from, ok: quietMs < 2 * site.view.cluster.detector.heartbeatMs };
 }
 
-/** Tells the upstream how far this disk has come. */
+/** Reports the received, flushed and applied positions. */
 export function acknowledgeUpstream(writer: OneWriter): void {
   const { site, log } = writer;
   const to = upstreamOf(writer);
@@ -173,7 +170,7 @@ function take({ site, log }: OneWriter, fresh: readonly LogEntry[]): void {
   );
 }
 
-/** What has been received goes on at once to whoever follows this site, long before it is on disk here. */
+/** Cascades entries downstream without waiting for the local disk. */
 function shipOn(writer: OneWriter): void {
   const { site, upstream } = writer;
   if (upstream.joined) ship(writer);
@@ -187,7 +184,7 @@ function farther(a: Position | null, b: Position): Position {
   return a === null || b.lsn > a.lsn ? b : a;
 }
 
-/** At most once per round of resending: a burst out of order is one gap, not many. */
+/** Rate-limited, so that a reordered burst counts as one gap. */
 function followSoon(writer: OneWriter): void {
   const { site, upstream } = writer;
   if (site.now.mono - upstream.askedMono >= followAgainMs) askToFollow(writer);

@@ -20,7 +20,7 @@ import { freshSemi, type OneWriter } from "./state";
 import { acknowledgedLsn, beginSync, chooseSync, isSync, watchSemi } from "./sync-set";
 import { beginArchive, shipsFlushed } from "./tail";
 
-/** The coordinator has granted this reign: from now on this site leads. `beat` is the heartbeat it answered. */
+/** Starts acting as primary. `beat` is the heartbeat whose reply carried the grant. */
 export function beginReign(writer: OneWriter, beat: number): void {
   const { site, log } = writer;
   const epoch = site.leadership.epoch;
@@ -34,14 +34,14 @@ export function beginReign(writer: OneWriter, beat: number): void {
   for (const peer of childrenOf(site)) resume(writer, peer);
 }
 
-/** A reign of this site is over: what it had not acknowledged it never will. */
+/** Steps down and abandons all unacknowledged requests. */
 export function endReign(writer: OneWriter): void {
   const { site, waiting } = writer;
   writeTail(writer);
   writer.waiting = [];
   writer.reign = null;
   writer.replicas.clear();
-  // A set that was right in this reign must never be proposed in another.
+  // A sync set must not carry over to another epoch.
   beginSync(writer, site.beats.number + 1);
   const why = `${cityOf(site.identity.site)} is no longer primary, and had not yet acknowledged this.`;
   for (const { request } of waiting) giveUp(site, request, { error: "FENCED", why });
@@ -99,7 +99,7 @@ export function acknowledge(writer: OneWriter): void {
     if (hasLease(site)) confirm(writer, request, outcome);
     else giveUp(site, request, { error: "NO_LEASE", why: whyNotActing(site) });
   }
-  // Whoever drains the cluster waits to hear that nothing is under way any more.
+  // A drain is waiting to learn that no writes are in flight.
   if (site.view?.phase === "draining" && writer.waiting.length === 0) writer.beatNow();
 }
 
@@ -145,8 +145,8 @@ function appendWrite(writer: OneWriter, request: Request, op: WriteOperation): v
 }
 
 /**
- * Hands everything appended so far to the disk: at once or, with `ack: off`, in rounds (as PostgreSQL's
- * WAL writer does), so that a crash of this site alone loses what it has acknowledged since the last.
+ * Persists buffered entries. With `ack: off` this runs periodically, like PostgreSQL's WAL writer, so a crash loses
+ * the writes acknowledged since the last run.
  */
 export function writeTail(writer: OneWriter): void {
   const { site, log, tail } = writer;
@@ -163,7 +163,7 @@ export function writeTail(writer: OneWriter): void {
   ship(writer);
 }
 
-/** Gives `outcome` once the log is acknowledged up to `lsn`: what it says must not be lost again. */
+/** Defers `outcome` until the log is acknowledged up to `lsn`, so that it reveals no unacknowledged state. */
 function answerAt(writer: OneWriter, lsn: number, request: Request, outcome: Outcome): void {
   if (lsn <= writer.log.shownLsn) {
     confirm(writer, request, outcome);

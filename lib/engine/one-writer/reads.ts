@@ -14,10 +14,10 @@ import { whyNotActing, whyOut } from "./accepting";
 import { reignAt } from "./reigns";
 import type { OneWriter } from "./state";
 
-/** Who serves a read now: this site, this site once it shows more, the primary, or nobody. */
+/** Where a read is served. `later` means here, once more of the log is applied. */
 type Verdict =
   | { readonly by: "here" | "later" }
-  /** `else` is the answer where the primary cannot be asked; null leaves that to the way there. */
+  /** `else` overrides the refusal if the primary is unreachable. */
   | { readonly by: "primary"; readonly else: Refusal | null }
   | { readonly by: "nobody"; readonly why: Refusal };
 
@@ -25,10 +25,7 @@ const here: Verdict = { by: "here" };
 const later: Verdict = { by: "later" };
 const primary: Verdict = { by: "primary", else: null };
 
-/**
- * Decides a read by the axis `readFrom`; nothing else in the engine does. `sinceMono` is when this site
- * began to wait with it.
- */
+/** Routes a read according to `readFrom`. `sinceMono` is when it started waiting. */
 export function routeRead(writer: OneWriter, request: Request, sinceMono = writer.site.now.mono): void {
   const verdict = verdictOf(writer, request, writer.site.now.mono - sinceMono);
   switch (verdict.by) {
@@ -49,7 +46,7 @@ export function routeRead(writer: OneWriter, request: Request, sinceMono = write
   }
 }
 
-/** Looks again at the reads that wait: this site shows more, or follows somebody else, or time has passed. */
+/** Re-routes waiting reads after an apply, a view change or a tick. */
 export function wakeReads(writer: OneWriter): void {
   const { reading } = writer;
   if (reading.length === 0) return;
@@ -59,7 +56,7 @@ export function wakeReads(writer: OneWriter): void {
   }
 }
 
-/** The number of entries that readers here lack, as far as this replica knows; null where it knows nothing. */
+/** Apply lag in entries, or null if unknown. */
 function knownLag({ log, upstream }: OneWriter): number | null {
   return upstream.end === null ? null : Math.max(0, upstream.end.lsn - log.shownLsn);
 }
@@ -76,13 +73,13 @@ function verdictOf(writer: OneWriter, request: Request, waitedMs: number): Verdi
   // A site outside the view's members holds nothing, so it serves nothing.
   if (cluster === undefined || !isMember(site)) return primary;
   if (isNamedPrimary(site)) {
-    // What a base image will hold once it is restored nobody can read yet.
+    // A cold standby is unreadable until it is restored.
     if (site.preparing !== null && cluster.standby === "cold") {
       return { by: "nobody", why: { error: "REBUILDING", why: site.preparing } };
     }
     return atPrimary(writer, request, cluster);
   }
-  // What another site sent here was meant for the primary.
+  // Forwarded reads are meant for the primary.
   if (request.asker.kind === "site") return primary;
   const why = whyOut(writer) ?? whyUnread(writer, cluster);
   if (why === null) return atReplica(writer, request, cluster, waitedMs);
@@ -121,14 +118,14 @@ function isPinned(pinMs: number, sinceWriteMs: number | null): boolean {
   return sinceWriteMs !== null && sinceWriteMs < pinMs;
 }
 
-/** True when readers here see everything up to this place of this history. */
+/** True if the position is in this history and applied. */
 function isShown(writer: OneWriter, position: Position | null): boolean {
   return position === null || (position.lsn <= writer.log.shownLsn && isInHistory(writer, position));
 }
 
 /**
- * True where the log held here passes, or will pass, through this place. Two logs that hold the same
- * `(epoch, lsn)` are equal up to it; what is older than all remembered reigns is taken to be shared.
+ * True if this log contains, or will contain, the position. Logs that share an `(epoch, lsn)` match up to it;
+ * positions older than the retained history are assumed shared.
  */
 function isInHistory({ site }: OneWriter, position: Position | null): boolean {
   if (position === null || position.lsn === 0) return true;

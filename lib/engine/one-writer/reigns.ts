@@ -4,13 +4,13 @@ import type { LogEntry } from "../../protocol/site/log-entry";
 import { appendEntry, endOf, holds, type Log, truncate } from "../log/log";
 import type { Site } from "../site";
 
-/** Reigns remembered; a log that parted earlier is replaced by a full copy. */
+/** A log that forked before the retained tenures needs a full sync. */
 const reignsKept = 500;
 
-/** A log as far as two of them are compared: its reigns, oldest first, and its last position. */
+/** What is needed to compare logs: the tenures, oldest first, and the last position. */
 type Lineage = { readonly history: readonly Reign[]; readonly end: Position };
 
-/** `history` with this reign: one that would have begun at the same place or later never wrote anything. */
+/** Appends a tenure, dropping any that start at or after it, since those wrote nothing. */
 export function addReign(history: readonly Reign[], reign: Reign): readonly Reign[] {
   if (isSame(history.at(-1), reign)) return history;
   const before = cutReigns(history, reign.beginLsn - 1);
@@ -22,7 +22,7 @@ export function cutReigns(history: readonly Reign[], lsn: number): readonly Reig
   return history.filter((reign) => reign.beginLsn <= lsn);
 }
 
-/** The reign in which the log with this history wrote, or would write, `lsn`; null before all of it. */
+/** The tenure that covers `lsn`; null before the first. */
 export function reignAt(history: readonly Reign[], lsn: number): Reign | null {
   return history.findLast((reign) => reign.beginLsn <= lsn) ?? null;
 }
@@ -32,15 +32,13 @@ export function authorAt(history: readonly Reign[], lsn: number): SiteId | null 
   return lsn === 0 ? null : (reignAt(history, lsn)?.by ?? null);
 }
 
-/** True for two names of one reign: its epoch, and who reigned. */
 export function isSame(a: Pick<Reign, "epoch" | "by"> | null | undefined, b: Pick<Reign, "epoch" | "by">) {
   return a?.epoch === b.epoch && a.by === b.by;
 }
 
 /**
- * The last position that two logs share (as PostgreSQL finds the fork of two timelines). Two logs that
- * hold the same `(epoch, by, lsn)` are equal up to it, so it is the last reign in which both wrote, as far
- * as both wrote in it; without one they share only what their generation began with.
+ * The last position two logs share, found as PostgreSQL compares timelines. Logs that share an `(epoch, by, lsn)`
+ * match up to it, so this is the end of their overlap in the last common tenure, or else the origin.
  */
 export function forkOf(a: Lineage, b: Lineage): Position {
   for (let i = a.history.length - 1; i >= 0; i -= 1) {
@@ -55,7 +53,7 @@ export function forkOf(a: Lineage, b: Lineage): Position {
   return origin;
 }
 
-/** The positions that a log wrote in one reign; null when it has no such reign. */
+/** The LSN range written in a tenure, or null if the log lacks it. */
 function rangeOf({ history, end }: Lineage, sought: Reign): { first: number; last: number } | null {
   const i = history.findIndex((reign) => isSame(reign, sought));
   const reign = history[i];
@@ -64,7 +62,7 @@ function rangeOf({ history, end }: Lineage, sought: Reign): { first: number; las
   return { first: reign.beginLsn, last: Math.min(end.lsn, next === undefined ? end.lsn : next.beginLsn - 1) };
 }
 
-/** A one-writer site's log. Two primaries can reign in one epoch, so the site keeps who reigned when beside it. */
+/** A primary-replica log. Two primaries can share an epoch, so `site.history` also records each tenure's site. */
 export type WriterLog = Log<LogEntry>;
 
 /** True when the log holds exactly this position, and the same site wrote it: then all before is equal too. */
@@ -76,13 +74,13 @@ export function lineageOf(site: Site, log: WriterLog): Lineage {
   return { history: site.history, end: endOf(log) };
 }
 
-/** Adds the entry after the end. The site's history follows. */
+/** Appends an entry and updates the tenure history. */
 export function appendToReign(site: Site, log: WriterLog, entry: LogEntry): void {
   appendEntry(site, log, entry);
   site.history = addReign(site.history, { epoch: entry.epoch, by: entry.by, beginLsn: entry.lsn });
 }
 
-/** Cuts off everything after `fork`, which the log must hold. The site's history follows. */
+/** Truncates the log and the tenure history after `fork`, which the log must hold. */
 export function rewindTo(site: Site, log: WriterLog, fork: Position): void {
   truncate(log, fork.lsn);
   site.history = cutReigns(site.history, fork.lsn);

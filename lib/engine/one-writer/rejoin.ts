@@ -15,10 +15,7 @@ import type { OneWriter } from "./state";
 
 type Diverged = SiteMessageOf<"diverged">;
 
-/**
- * This log left its upstream's after `fork`: the axis `rejoin` says what becomes of it. True where the
- * journal must be rewritten.
- */
+/** Applies the `rejoin` policy to a diverged log. Returns true if the journal must be rewritten. */
 export function onDiverged(writer: OneWriter, from: SiteId, message: Diverged): boolean {
   const { site, out } = writer;
   if (from !== upstreamOf(writer) || out?.kind === "copying" || !isTrue(writer, message)) return false;
@@ -41,7 +38,7 @@ export function onDiverged(writer: OneWriter, from: SiteId, message: Diverged): 
   }
 }
 
-/** The operator lets a site that stays out give up what the surviving history does not have. */
+/** Operator action: rewinds a diverged site so that it can follow again. */
 export function rejoin(writer: OneWriter): void {
   const { out } = writer;
   if (out?.kind !== "diverged" || out.from !== upstreamOf(writer)) return;
@@ -49,7 +46,7 @@ export function rejoin(writer: OneWriter): void {
   rewind(writer, out.from, out.message);
 }
 
-/** A late repeat of this message must not cut what has since come from the upstream itself. */
+/** A delayed duplicate must not truncate entries received from the upstream since. */
 function isTrue({ log }: OneWriter, { fork, history }: Diverged): boolean {
   if (fork.lsn >= endOf(log).lsn) return false;
   if (fork.lsn < log.base.lsn) return true;
@@ -57,7 +54,7 @@ function isTrue({ log }: OneWriter, { fork, history }: Diverged): boolean {
   return holds(log, fork) && next !== undefined && !isSame(reignAt(history, next.lsn), next);
 }
 
-/** Cuts the log after the fork (pg_rewind); where it does not reach back so far, a copy replaces it. */
+/** Truncates after the fork (pg_rewind), or requests a full sync if the fork is compacted. */
 function rewind(writer: OneWriter, from: SiteId, message: Diverged): void {
   const { site, log } = writer;
   const { fork, generation } = message;
@@ -72,23 +69,23 @@ function rewind(writer: OneWriter, from: SiteId, message: Diverged): void {
   askToFollow(writer);
 }
 
-/** Keeps everything and takes no part, as a standby of PostgreSQL does whose start was refused. */
+/** Keeps the data and stops replicating, like a PostgreSQL standby whose start point was refused. */
 function stayOut(writer: OneWriter, from: SiteId, message: Diverged): void {
   const isNews = writer.out?.kind !== "diverged";
   writer.out = { kind: "diverged", from, message };
   if (!isNews) return;
   note(writer.site, divergedSentence(writer, from, message.fork));
-  // They are lost to the class from now on, and the student may look at them before giving them up.
+  // List the lost writes so that the student can inspect them before rejoining.
   noteDiscarded(writer.site, lostWrites(writer, after(writer, message)));
 }
 
-/** Keeps what it has until the copy is there, and serves none of it. */
+/** Requests a full sync. Until it arrives the old data is retained but not served. */
 function copyAll(writer: OneWriter, from: SiteId, { generation }: Diverged): void {
   writer.out = { kind: "copying", from };
   askForCopy(writer, from, generation);
 }
 
-/** Redis: everything goes at once, and comes back as a copy. What is lost is listed before it goes. */
+/** As Redis does: drops all data at once, then resyncs. Lists the lost writes first. */
 function throwAway(writer: OneWriter, from: SiteId, message: Diverged): void {
   const { site, log } = writer;
   noteDiscarded(site, lostWrites(writer, after(writer, message)));

@@ -14,7 +14,7 @@ import { agrees, authorAt, forkOf, lineageOf } from "./reigns";
 import type { OneWriter, Progress } from "./state";
 import { shippableLsn } from "./tail";
 
-/** Once a round trip is known, entries stay unanswered for at least this before they are sent again. */
+/** Lower bound of the RTT-based retransmission timeout. */
 const leastWaitMs = 100;
 
 /** Sends every replica what it lacks, as far as its window allows. */
@@ -22,7 +22,7 @@ export function ship(writer: OneWriter): void {
   for (const peer of childrenOf(writer.site)) shipTo(writer, peer, progressOf(writer, peer));
 }
 
-/** A link came up: what is unanswered goes again at once, or the end of the log, which shows any gap. */
+/** When a link comes up, retransmits, or sends an empty append that reveals any gap. */
 export function resume(writer: OneWriter, peer: SiteId): void {
   const progress = progressOf(writer, peer);
   progress.waitMs = waitOf(progress);
@@ -63,7 +63,7 @@ export function onFollow(writer: OneWriter, from: SiteId, message: SiteMessageOf
   else shipTo(writer, from, progress);
 }
 
-/** Everything up to `flushed` is on the replica's disk; where this log holds that position, the two agree so far. */
+/** Records a replica's progress, if its flushed position is in this log. */
 export function onAck(writer: OneWriter, from: SiteId, message: SiteMessageOf<"ack">): void {
   const { site, log } = writer;
   const { flushed, flushedBy, received, receivedBy } = message;
@@ -90,7 +90,7 @@ export function onAck(writer: OneWriter, from: SiteId, message: SiteMessageOf<"a
   shipTo(writer, from, progress);
 }
 
-/** Sends again what stayed unanswered too long, and keeps quiet streams alive. */
+/** Retransmits timed-out entries and sends keepalives. */
 export function resendEntries(writer: OneWriter): void {
   const { now, view } = writer.site;
   if (view === null) return;
@@ -103,7 +103,7 @@ export function resendEntries(writer: OneWriter): void {
   }
 }
 
-/** Whom this primary hears of itself, for a store that asks whether every member confirms it (failsafe). */
+/** Replicas in recent contact, for the lease store's failsafe mode. */
 export function confirmedBy(writer: OneWriter): Heartbeat["peers"] {
   const { now, view } = writer.site;
   if (view === null || !view.cluster.store.failsafe) return [];
@@ -124,7 +124,7 @@ function shipAgain(writer: OneWriter, peer: SiteId, progress: Progress): void {
   else shipTo(writer, peer, progress);
 }
 
-/** The end of what has arrived there for certain. */
+/** The last LSN known to have reached the replica. */
 function arrivedLsn({ acked, heldLsn }: Progress): number {
   return Math.max(acked.lsn, heldLsn);
 }
@@ -149,8 +149,7 @@ function shipTo(writer: OneWriter, peer: SiteId, progress: Progress): void {
 function append(writer: OneWriter, peer: SiteId, progress: Progress, entries: readonly LogEntry[]): void {
   const { site, log } = writer;
   const end = endOf(log);
-  // What an unmatched replica has beyond the fork shows only against the end of this log: were it asked
-  // about an older entry that both hold, it would acknowledge for ever a tail that nobody else has.
+  // Probe an unmatched replica at the end of this log. An older, shared entry would hide its divergent tail for ever.
   const prev = (progress.matched ? positionAt(log, progress.next - 1) : null) ?? end;
   const { generation } = site;
   const prevBy = authorAt(site.history, prev.lsn);

@@ -15,7 +15,7 @@ import type { WriterLog } from "./reigns";
 export type Progress = SendWindow & {
   /** The end of what is on the replica's disk. */
   acked: Position;
-  /** The end of its own log when it asked to follow: nothing up to there is on its way, flushed or not. */
+  /** Its last LSN when it asked to follow. Entries up to here need not be sent, flushed or not. */
   heldLsn: number;
   /** The end of what the replica has received, and the last entry that its readers see. */
   received: Position;
@@ -35,20 +35,20 @@ export type Waiting = { readonly lsn: number; readonly request: Request; readonl
 
 /** Which sites may succeed this primary under `ack: sync`, as far as this primary knows (SPEC: S rules). */
 type SyncState = {
-  /** What the coordinator has recorded; null until it has answered a heartbeat of this reign. */
+  /** The set the coordinator has recorded; null until its first reply in this tenure. */
   recorded: readonly SiteId[] | null;
-  /** Answers to heartbeats before this one say nothing about this reign. */
+  /** Replies to earlier heartbeats are ignored. */
   recordsFrom: number;
   /** Sets asked for and not yet answered, each with the last heartbeat that carried it. */
   readonly proposals: Map<string, { readonly set: readonly SiteId[]; lastBeat: number }>;
   proposed: readonly SiteId[];
-  /** The set this primary would have: its writes wait for these already. */
+  /** The target set. Writes already wait for it. */
   wanted: readonly SiteId[];
   /** Since when no replica could have been in the set; null while one can. */
   aloneSinceMono: number | null;
 };
 
-/** A read that waits here until this site shows what its session has seen. */
+/** A read waiting for its session's position to be applied. */
 export type Reading = { readonly request: Request; readonly sinceMono: number };
 
 /** What a replica knows of the site whose log it follows, and of the primary behind it. */
@@ -56,9 +56,9 @@ export type Upstream = {
   /** Whom it follows, since when; null while there is nobody. */
   readonly site: SiteId | null;
   readonly sinceMono: number;
-  /** When the upstream's log was last heard of; null before the first time. */
+  /** Time of the last append from the upstream, or null. */
   heardMono: number | null;
-  /** The farthest end of the primary's log heard of in this reign. */
+  /** The highest known position of the primary in this epoch. */
   end: Position | null;
   /** The farthest end of the upstream's own log. */
   reach: Position | null;
@@ -79,7 +79,7 @@ export const nothingHeard: Upstream = {
   copyAskedMono: Number.NEGATIVE_INFINITY,
 };
 
-/** Why a replica takes no part: its log has left the upstream's and it may not rewind, or it awaits a copy. */
+/** Why a replica is not replicating: it diverged and may not rewind, or it awaits a full sync. */
 export type Out =
   | { readonly kind: "diverged"; readonly from: SiteId; readonly message: SiteMessageOf<"diverged"> }
   | { readonly kind: "copying"; readonly from: SiteId };
@@ -96,7 +96,7 @@ export type Semi = {
 
 export const freshSemi: Semi = { confirmedLsn: 0, sinceMono: null, degradedLsn: null };
 
-/** The end of a primary's log as far as it has not yet left its memory. */
+/** The part of a primary's log not yet persisted or archived. */
 type Tail = {
   /** `ack: off`: appended and acknowledged, and not yet handed to the disk. */
   unwritten: LogEntry[];
@@ -105,28 +105,28 @@ type Tail = {
   archivedMono: number;
 };
 
-/** A tail of its own for every site: what is unwritten is appended to in place. */
+/** A factory, because `unwritten` is mutated in place. */
 function emptyTail(): Tail {
   return { unwritten: [], archivedLsn: 0, archivedMono: 0 };
 }
 
-/** How far a replica is with showing its readers what it has on disk. */
+/** Progress of applying durable entries. */
 type Applying = {
   /** When the entry that is being applied will be done; null while nothing is. */
   doneMono: number | null;
   /** When the base image of a cold standby that is being promoted will be restored; null where none is. */
   restoredMono: number | null;
-  /** The last site that was primary, as far as this life knows: a cold standby is nobody's successor but its own. */
+  /** The last primary known to this incarnation. A site that succeeds itself needs no cold restore. */
   lastPrimary: SiteId | null;
 };
 
 export const idle: Applying = { doneMono: null, restoredMono: null, lastPrimary: null };
 
-/** Everything a one-writer site holds. Both halves live side by side: a site may change its role. */
+/** State of a primary-replica site. It covers both roles, since the role can change. */
 export type OneWriter = {
   readonly site: Site;
   readonly log: WriterLog;
-  /** The epoch of the reign that has begun here; null while another site, or nobody, reigns. */
+  /** The epoch in which this site is acting as primary, or null. */
   reign: number | null;
   /** The leadership that was last acted on. */
   obeyed: Leadership | null;
@@ -139,11 +139,11 @@ export type OneWriter = {
   reading: Reading[];
   readonly forwarded: Map<number, Forwarded>;
   upstream: Upstream;
-  /** Null while this site takes its part. */
+  /** Null while replicating normally. */
   out: Out | null;
   /** Sends a heartbeat now instead of at its time. */
   readonly beatNow: () => void;
-  /** One function for ever, so that many flushed messages in one input make one acknowledgement. */
+  /** Has a stable identity, so that `atEnd` sends one acknowledgement per input. */
   readonly acknowledgeUpstream: () => void;
 };
 

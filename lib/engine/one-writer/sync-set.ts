@@ -25,23 +25,22 @@ export function stageOf({ view }: Site): Stage | null {
   return cluster?.mode === "active-passive" ? (stages[cluster.ack] ?? null) : null;
 }
 
-/** The last entry with which a replica has come as far as `stage`, as far as its upstream knows. */
+/** The last LSN known to have reached `stage` on a replica. */
 export function reached({ received, acked, appliedLsn }: Progress, stage: Stage | null): number {
   if (stage === "received") return received.lsn;
   return stage === "applied" ? appliedLsn : acked.lsn;
 }
 
 /**
- * The sync set (after Patroni's `/sync` key): the standbys that acknowledged writes wait for. The
- * coordinator promotes only from the set it has recorded, so at any moment every acknowledged write must
- * be on enough of its members (`lib/protocol/quorum`): while a change of the set is under way this
- * primary waits for the old and the new set both.
+ * True if writes wait for a sync set (after Patroni's `/sync` key). The coordinator promotes only from its recorded
+ * set, so every acknowledged write must be on enough of its members. During a change, writes wait for both the old
+ * and the new set.
  */
 export function isSync({ site }: OneWriter): boolean {
   return site.view !== null && hasSyncSet(site.view.cluster);
 }
 
-/** A reign, or a time of synchronous acknowledgement, begins: what is recorded must be heard anew. */
+/** Resets the sync set on a new tenure or guarantee. The coordinator must confirm it again. */
 export function beginSync({ site, sync }: OneWriter, fromBeat: number): void {
   sync.recorded = null;
   sync.recordsFrom = fromBeat;
@@ -52,8 +51,8 @@ export function beginSync({ site, sync }: OneWriter, fromBeat: number): void {
 }
 
 /**
- * Chooses the set this primary would have. `first`: those it has now while they are well, then the first
- * that are; `any`: all that are well, whichever of them answer; `all`: all that are well.
+ * Chooses the target set. `first`: `count` healthy replicas, preferring current members. `any` and `all`: every
+ * healthy replica.
  */
 export function chooseSync(writer: OneWriter): void {
   const { site, sync } = writer;
@@ -87,7 +86,7 @@ export function onRecorded({ sync }: OneWriter, beat: number, set: readonly Site
   for (const [name, { lastBeat }] of sync.proposals) if (lastBeat <= beat) sync.proposals.delete(name);
 }
 
-/** The end of what has come as far as an acknowledged write must; null while nothing may be acknowledged. */
+/** The highest LSN that satisfies the `ack` level; null while nothing may be acknowledged. */
 export function acknowledgedLsn(writer: OneWriter): number | null {
   const { log, sync, site } = writer;
   const here = log.flushed.lsn;
@@ -119,13 +118,13 @@ export function awaited(
   return { sites: [...new Set(missing.flatMap(({ sites }) => sites))], needed: most };
 }
 
-/** The last entry with which a replica is known to have come as far as the axis `ack` asks. */
+/** The last LSN a replica has confirmed at the stage that `ack` requires. */
 function ackedBy({ site, replicas }: OneWriter, peer: SiteId): number {
   const progress = replicas.get(peer);
   return progress === undefined ? 0 : reached(progress, stageOf(site));
 }
 
-/** The sets of which enough must hold a write now: the recorded one, those perhaps recorded, and the wanted one. */
+/** The sets a write must satisfy: recorded, proposed and target. */
 function setsOf({ sync, site }: OneWriter): readonly (readonly SiteId[])[] {
   const me = site.identity.site;
   const sets = [sync.recorded ?? [], ...[...sync.proposals.values()].map(({ set }) => set), sync.wanted];
@@ -144,7 +143,7 @@ function rulesOf({ site }: OneWriter): Cluster["sync"] {
   return site.view?.cluster.sync ?? { rule: "first", count: 0, strict: false };
 }
 
-/** Since when strict synchronous replication has had nobody to wait for; null while it has somebody. */
+/** How long strict synchronous replication has had no standby, or null. */
 export function aloneForMs(writer: OneWriter): number | null {
   const { site, sync } = writer;
   if (!isSync(writer) || !rulesOf(writer).strict || sync.aloneSinceMono === null) return null;
@@ -178,8 +177,8 @@ function nameOf(set: readonly SiteId[]): string {
 }
 
 /**
- * Looks how far the best replica has come. After one timeout without progress the primary no longer
- * waits, and tells no client so; a replica that has caught up again ends that.
+ * Falls back to asynchronous replication after one timeout without progress, unnoticed by clients. Recovers when a
+ * replica catches up.
  */
 export function watchSemi(writer: OneWriter): void {
   const { site, log, semi } = writer;
@@ -211,7 +210,7 @@ export function watchSemi(writer: OneWriter): void {
   note(site, `${me} waits for a replica again: ${cityOf(best.site)} has caught up.`);
 }
 
-/** Why acknowledged writes are on no other site although `ack: semi` waits for one; null while it does wait. */
+/** Why `ack: semi` has fallen back to asynchronous, or null. */
 export function whyDegraded({ site, semi }: OneWriter): string | null {
   if (semi.degradedLsn === null) return null;
   const me = cityOf(site.identity.site);

@@ -27,14 +27,14 @@ export function shippableLsn({ site, log, tail }: OneWriter): number {
 }
 
 /**
- * True where a primary sends only what is on its disk. Who may go on in the same epoch after a crash must not
- * write another entry where a replica holds one that the crash took back.
+ * True if the primary ships only durable entries. One that resumes its epoch after a crash could otherwise reuse an
+ * LSN that a replica already holds.
  */
 export function shipsFlushed({ view }: Site): boolean {
   return goesOnByMemory(view);
 }
 
-/** A reign begins: what the log holds is the base image. */
+/** Takes the current log as the base image at the start of a tenure. */
 export function beginArchive({ site, log, tail }: OneWriter): void {
   tail.archivedLsn = endOf(log).lsn;
   tail.archivedMono = site.now.mono;

@@ -9,9 +9,9 @@ import { childrenOf } from "./merkle";
 import type { Quorum } from "./state";
 import { none } from "./version";
 
-/** Comparing notes with the other sites, by the digests of a Merkle tree (Dynamo, section 4.7). */
+/** Merkle-tree anti-entropy (Dynamo, section 4.7). */
 export type AntiEntropy = {
-  /** Tells the partners of this round the digest of everything shared with them; one that agrees stays silent. */
+  /** Sends the root digest to this round's partners. Those that match do not reply. */
   readonly round: () => void;
   readonly onTree: (from: SiteId, message: SiteMessageOf<"quorum-tree">) => void;
   readonly onLeaf: (from: SiteId, message: SiteMessageOf<"quorum-leaf">) => void;

@@ -25,10 +25,10 @@ import { markOf, read } from "./reading";
 import { hasTooMany, streamIn, take, versionsHere } from "./state";
 import { contentOf, contextOf, join, none, presentIn, shownOf, type Versions, wholeOf } from "./version";
 
-/** A fraction of a ms: what one coordinator stamps is later than all that it stamped before (Cassandra). */
+/** Keeps one coordinator's timestamps strictly increasing, as in Cassandra. */
 const stampStepMs = 1 / 1024;
 
-/** Does a client's request: the owners of its key are asked, whether or not this site is one. */
+/** Coordinates a client request across the key's replicas, which need not include this site. */
 export function coordinate(by: RequestCoordinator, request: Request): void {
   const { op } = request;
   const preferred = preferenceListOf(by, op.key);
@@ -75,10 +75,7 @@ function change(
     read(by, request, preferred, (found) => changeWhatIsFound(by, request, op, found));
 }
 
-/**
- * What a write's session has read of the key; null where the write must read first. Last write wins asks
- * nobody; beside siblings a put replaces what it names, and everything else works on what is there.
- */
+/** The write's causal context, or null if it needs a quorum read first. Only puts and deletes can skip the read. */
 function knownTo({ state }: RequestCoordinator, { token }: Request, { f }: WriteOperation): Vector | null {
   if (f !== "put" && f !== "delete") return null;
   if (state.rule === "lww") return {};
@@ -86,7 +83,7 @@ function knownTo({ state }: RequestCoordinator, { token }: Request, { f }: Write
   return token.context ?? (f === "put" ? {} : null);
 }
 
-/** Works on what a quorum shows. Between its read and its write others may write: nothing stops them. */
+/** Second half of a read-modify-write. Not atomic: other writes may intervene. */
 function changeWhatIsFound(
   by: RequestCoordinator,
   request: Request,
@@ -121,7 +118,7 @@ function changeWhatIsFound(
     write(by, request, preferred, { op, value, field: op.field, context, read: found });
   } else if (isWhole) write(by, request, preferred, { op, value: undefined, context });
   else {
-    // Of counts that stood side by side one goes on, and the others' votes end there.
+    // Only one sibling counter survives; the others' increments are lost.
     const taken = present.find(
       (each) => settled?.type === "counter" && contentOf(each)?.value === settled.value,
     );
@@ -129,7 +126,7 @@ function changeWhatIsFound(
   }
 }
 
-/** With `lww.unit: field` a field has a version of its own, as a column of Cassandra's has, up to so many. */
+/** With `lww.unit: field` each field is versioned separately, like a Cassandra column, up to the sibling limit. */
 function isByField({ state: { site, rule } }: RequestCoordinator, found: Versions, field: string): boolean {
   if (rule !== "lww" || site.view?.cluster.lww.unit !== "field") return false;
   const parts = found.filter((version) => version.field !== undefined);
@@ -139,7 +136,7 @@ function isByField({ state: { site, rule } }: RequestCoordinator, found: Version
 type Change = Pick<Version, "value" | "field"> & {
   readonly op: WriteOperation;
   readonly context: Vector;
-  /** What the value was made of; absent where nothing was read. */
+  /** The versions the value was derived from; absent for a blind write. */
   readonly read?: Versions;
 };
 
@@ -181,7 +178,7 @@ function write(by: RequestCoordinator, request: Request, preferred: PreferenceLi
   // whoever gets the later one must have the earlier ones too.
   const isWhole = state.rule === "lww" && version.field === undefined;
   const parcel = isWhole ? [version] : join(state.rule, versionsHere(state, version.key), [version]);
-  // A crash could take back what is not on this disk, and another write would get its number.
+  // Send only once durable: after a crash the sequence number would be reused.
   whenDurable(site, () => {
     for (const owner of others) {
       post.write(owner, parcel, null, (site) => {
@@ -230,9 +227,8 @@ function versionOf(
 }
 
 /**
- * What an application's resolver makes of values that stand side by side before it changes a part of one, as in
- * the examples of Riak's client libraries: of sets all members stay, of counts the greatest, though none may have
- * them all. Null where nobody can tell without asking: then a person must settle them.
+ * Resolves siblings before a partial update, as in Riak's client examples: union for sets, maximum for counters
+ * (which may lose increments). Null if the user must resolve them.
  */
 export function resolved(op: WriteOperation, values: readonly TypedValue[]): TypedValue | null {
   const counts = values.flatMap((each) => (each.type === "counter" ? [each.value] : []));

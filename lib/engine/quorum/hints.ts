@@ -9,7 +9,7 @@ import { join, none, type Versions } from "./version";
 
 /** Hinted handoff (Dynamo, section 4.6): what other sites have not confirmed is offered to them again. */
 export type Hints = {
-  /** The site has not confirmed this version yet. `forever`: it is handed over however long that takes. */
+  /** Adds a hint for an unconfirmed version. `forever`: it never expires. */
   readonly owe: (to: SiteId, version: Version, forever: boolean) => void;
   readonly confirm: (by: SiteId, version: Version) => void;
   /**
@@ -17,10 +17,10 @@ export type Hints = {
    * that it stands in for (`apply`), or one that has to move because the owners have changed (`repair`).
    */
   readonly host: (version: Version, targets: readonly SiteId[], way: Way, read?: Versions) => void;
-  /** A tombstone that everybody is told of: whatever older is kept for others is dropped. */
+  /** Drops hints superseded by a tombstone that is being sent to every member. */
   readonly bury: (version: Version) => void;
   readonly tick: () => void;
-  /** For whom each key is kept. */
+  /** The hinted sites, by key. */
   readonly debts: () => ReadonlyMap<string, readonly SiteId[]>;
 };
 
@@ -29,7 +29,7 @@ type Debt = {
   readonly sinceMono: number;
   readonly forever: boolean;
   sentMono: number;
-  /** True once it is in the journal: a debt that is settled at once never gets there. */
+  /** True once journalled. Hints that are confirmed promptly never are. */
   isKept: boolean;
 };
 
@@ -44,7 +44,6 @@ type Ledger = {
   readonly owed: Map<SiteId, Map<string, Debt>>;
 };
 
-/** Nobody is owed anything. */
 export function createHints(state: Quorum, post: Post, reach: Reach): Hints {
   const { site } = state;
   const ledger: Ledger = { state, post, reach, owed: new Map() };
@@ -81,7 +80,7 @@ function owe(
   const debts = owed.get(to) ?? new Map<string, Debt>();
   owed.set(to, debts);
   const { mono } = state.site.now;
-  // What was owed before is owed for as long as it was; only the version is newer.
+  // Replacing a hint's version keeps its age.
   const sinceMono = debts.get(key)?.sinceMono ?? mono;
   debts.set(key, { opId, sinceMono, sentMono: mono, ...kind });
 }
@@ -131,7 +130,7 @@ function offer(ledger: Ledger, to: SiteId, debts: Map<string, Debt>): void {
   });
 }
 
-/** What a site is still owed now, key by key; what has been kept for too long is given up. */
+/** The hints due for delivery to a site. Drops expired ones. */
 function due(ledger: Ledger, to: SiteId, debts: Map<string, Debt>): readonly Due[] {
   const { state, reach } = ledger;
   const { view, now } = state.site;
@@ -153,7 +152,7 @@ function due(ledger: Ledger, to: SiteId, debts: Map<string, Debt>): readonly Due
   return batch(found);
 }
 
-/** Who did not confirm in time is owed the version also after a restart of this site. */
+/** Journals an overdue hint so that it survives a restart. */
 function remember(state: Quorum, to: SiteId, versions: Versions, debt: Debt): void {
   debt.isKept = true;
   for (const version of versions)

@@ -9,9 +9,9 @@ import { none, type Versions } from "./version";
  * equal versions, so two sites that agree exchange one digest.
  */
 export type Merkle = {
-  /** What is held of a key has changed. */
+  /** Invalidates a changed key's digests. */
   readonly touch: (key: string) => void;
-  /** Who shares which key has changed. */
+  /** Invalidates all digests after an ownership change. */
   readonly reset: () => void;
   readonly digest: (peer: SiteId, path: string) => string;
   /** The versions under a leaf that are shared with the peer. */
@@ -22,7 +22,7 @@ const digits = [..."0123456789abcdef"];
 const leafPaths = new Map(digits.map((first) => [first, digits.map((second) => first + second)]));
 const empty = "";
 
-/** The paths under one that is no leaf. */
+/** Child paths of an inner node. */
 export function childrenOf(path: string): readonly string[] {
   return leafPaths.get(path) ?? digits;
 }
@@ -32,13 +32,13 @@ function wayTo(leaf: string): readonly string[] {
   return ["", leaf.slice(0, 1), leaf];
 }
 
-/** The tree over `held`; what has not changed since is not digested again. */
+/** Digests are computed lazily and cached. */
 export function createMerkle(
   held: ReadonlyMap<string, Versions>,
   isShared: (key: string, peer: SiteId) => boolean,
 ): Merkle {
   const leaves = new Map<string, Set<string>>();
-  /** Paths under which there has been a key; the others need no looking into. */
+  /** Paths that have ever held a key; all others are empty. */
   const taken = new Set<string>();
   const digests = new Map<SiteId, Map<string, string>>();
 

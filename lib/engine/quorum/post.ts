@@ -4,16 +4,16 @@ import type { Version } from "../../protocol/site/quorum";
 import { peersOf, type Site, send } from "../site";
 import { none, type Versions } from "./version";
 
-/** Questions to other sites whose answers somebody here waits for. What is not answered is forgotten in time. */
+/** Request-response calls to other replicas. Unanswered calls expire. */
 export type Post = {
   /** Asks a site to keep versions; `owed` is the owner that it stands in for. `done`: they are on its disk. */
   readonly write: (to: SiteId, versions: Versions, owed: SiteId | null, done: (by: SiteId) => void) => void;
   readonly read: (to: SiteId, key: string, done: (by: SiteId, versions: Versions) => void) => void;
-  /** Takes a tombstone to a member, before everybody forgets it. */
+  /** Delivers a tombstone to a member before it is purged. */
   readonly bury: (to: SiteId, version: Version, done: (by: SiteId) => void) => void;
   readonly onWritten: (from: SiteId, message: SiteMessageOf<"quorum-written">) => void;
   readonly onValue: (from: SiteId, message: SiteMessageOf<"quorum-value">) => void;
-  /** Forgets questions that were asked long ago. */
+  /** Drops expired calls. */
   readonly tick: () => void;
 };
 
@@ -23,10 +23,9 @@ type Asked = {
   readonly done: (by: SiteId, versions: Versions) => void;
 };
 
-/** An answer that took longer than this is of no use to anybody, in ms. */
 const keptMs = 30_000;
 
-/** No question is open. Request numbers are those of this life: an answer to an earlier one finds nobody. */
+/** Request numbers include the incarnation, so replies to an earlier one are ignored. */
 export function createPost(site: Site): Post {
   const open = new Map<number, Asked>();
   let last = site.identity.incarnation * 2 ** 24;
@@ -74,7 +73,7 @@ export function createPost(site: Site): Post {
   };
 }
 
-/** Which other sites this one believes it can reach. Its own belief: nobody agrees on it with anybody. */
+/** This site's local view of which peers are reachable. */
 export type Reach = {
   readonly hear: (peer: SiteId) => void;
   readonly onLink: (peer: SiteId, up: boolean) => void;
@@ -83,7 +82,7 @@ export type Reach = {
   readonly tick: () => void;
 };
 
-/** After a gap of this many ms between two ticks nobody is blamed for a silence: this site slept itself. */
+/** A longer gap between ticks is a local pause and restarts the silence timers. */
 const sleptMs = 1000;
 
 /** At first everybody counts as reachable, for one timeout. */

@@ -56,13 +56,12 @@ export function quotaOf(
 
 /** Requests that wait for a quorum. */
 export type Waits = {
-  /** `why`: what to say should it come to nothing. */
+  /** `why` builds the refusal for a timeout. */
   readonly add: (request: Request, why: () => Refusal) => void;
   /** Gives up what has waited for a whole timeout. */
   readonly tick: () => void;
 };
 
-/** Nothing waits. */
 export function createWaits(site: Site): Waits {
   const waiting = new Map<Request, { readonly sinceMono: number; readonly why: () => Refusal }>();
   return {
@@ -91,7 +90,7 @@ export type RequestCoordinator = {
   readonly waits: Waits;
 };
 
-/** Whom one request concerns: the owners of its key, and those that stand in for some of them. */
+/** A key's replicas, and the stand-ins for unreachable ones. */
 export type PreferenceList = {
   readonly owners: readonly SiteId[];
   /** By stand-in: the owners it stands in for. Empty where quorums are strict. */
@@ -103,7 +102,7 @@ export function preferenceListOf({ state, reach }: RequestCoordinator, key: stri
   const standIns = new Map<SiteId, readonly SiteId[]>();
   if (state.site.view?.cluster.quorum.sloppy !== true) return { owners, standIns };
   const up = state.ring.from(key).filter(reach.isUp);
-  // Whoever has no place of the key yet comes first; then one site takes several, as Riak's nodes do.
+  // Prefer non-owners; after that one site fills several slots, as Riak nodes do.
   const next = [...up.filter((member) => !owners.includes(member)), ...up];
   for (const [i, owner] of owners.filter((each) => !reach.isUp(each)).entries()) {
     const standIn = next[i % next.length];
@@ -112,7 +111,7 @@ export function preferenceListOf({ state, reach }: RequestCoordinator, key: stri
   return { owners, standIns };
 }
 
-/** Every place of the key for which one of these sites answers: its own, and those that it stands in for. */
+/** Lists each site once per replica slot it fills, as owner or stand-in. */
 export function placesOf({ owners, standIns }: PreferenceList, sites: Iterable<SiteId>): readonly SiteId[] {
   return [...sites].flatMap((site) => [
     ...(owners.includes(site) ? [site] : []),
@@ -130,7 +129,7 @@ export function quotaIn(
   return view === null ? null : quotaOf(view, identity.site, owners, view.cluster.quorum[kind]);
 }
 
-/** Refuses at once what cannot succeed; nothing has been sent then. */
+/** Fails the request, before anything is sent, if no quorum is reachable. Returns true if it did. */
 export function refuses(
   by: RequestCoordinator,
   request: Request,

@@ -9,10 +9,7 @@ import { type PreferenceList, placesOf, quotaIn, type RequestCoordinator } from 
 import { learn, type Quorum, take, versionsHere } from "./state";
 import { join, none, type Versions } from "./version";
 
-/**
- * The versions that a read for this session must not fall below, by the axis `session`. Only the key
- * counts: versions of different keys travel by themselves.
- */
+/** The minimum versions that session guarantees require. Per key, since keys replicate independently. */
 export function floorsOf({ site }: Quorum, { token: { past } }: Request): readonly StampedVersion[] {
   if (past === undefined || past.generation !== site.generation) return [];
   const axis = site.view?.cluster.session ?? [];
@@ -24,8 +21,8 @@ export function floorsOf({ site }: Quorum, { token: { past } }: Request): readon
 }
 
 /**
- * True where the newest answer will do. Once all owners have answered, another version of the very same stamp
- * has won; and where none holds anything, the session's own was deleted and forgotten.
+ * True if `newest` satisfies the floors. Once all owners have answered, an equal timestamp means that another write
+ * won the tie, and no version means that the key was deleted and purged.
  */
 export function isFresh(
   newest: Version | null,
@@ -38,7 +35,7 @@ export function isFresh(
   });
 }
 
-/** What an answer adds to the session's token: nothing where no guarantee asks for one. */
+/** The token update for a response; empty if no guarantee needs one. */
 export function markOf({ site }: Quorum, version: Version | null): { readonly mark?: SessionMark } {
   const isAsked = site.view?.cluster.session.some((each) => each !== "sticky") === true;
   return isAsked && version !== null ? { mark: { generation: site.generation, stamp: version.stamp } } : {};
@@ -52,7 +49,7 @@ type Read = {
   readonly needed: ReturnType<typeof quotaIn>;
   readonly floors: ReturnType<typeof floorsOf>;
   readonly answers: Map<SiteId, Versions>;
-  /** Besides the preference list: where quorums are sloppy anybody may keep what this session has written or read. */
+  /** Replies from outside the preference list. With sloppy quorums any site may hold the session's version. */
   readonly beyond: Map<SiteId, Versions | null>;
   /** What will be answered, and the owners that are known to have it; null until that is decided. */
   decided: { readonly found: Versions; readonly holders: Set<SiteId> } | null;
@@ -60,7 +57,7 @@ type Read = {
   readonly done: (found: Versions) => void;
 };
 
-/** Reads from a quorum, repairs what it found behind as the axes say, and hands what is newest on. */
+/** Reads from a quorum, runs read repair as configured, and passes the newest versions to `done`. */
 export function read(
   by: RequestCoordinator,
   request: Request,
@@ -90,7 +87,7 @@ export function read(
   }
   if (asked.includes(me) || reading.beyond.has(me)) {
     const versions = versionsHere(state, key);
-    // What a crash could still take back is not shown to anybody.
+    // Count only durable versions.
     whenDurable(state.site, () => onAnswer(reading, me, versions));
   }
 }
@@ -109,7 +106,7 @@ function onAnswer(reading: Read, owner: SiteId, versions: Versions): void {
   conclude(reading);
 }
 
-/** Enough have answered, and what they have is no older than what the session has seen. */
+/** Fixes the result once a quorum has answered and the session's floors are met. */
 function decide(reading: Read): void {
   const { by, preferred, needed, floors, answers } = reading;
   const { state } = by;

@@ -28,7 +28,7 @@ export type Quorum = {
   readonly site: Site;
   /** The incarnation in which this disk was new. */
   life: number;
-  /** Which versions of a key are held; the same for as long as the data is. */
+  /** The merge rule, fixed for a generation. */
   rule: QuorumRule;
   /** What this site holds of each key that it owns, tombstones included. */
   readonly held: Map<string, Versions>;
@@ -39,7 +39,7 @@ export type Quorum = {
   readonly shown: RuleView;
   readonly merkle: Merkle;
   ring: Ring;
-  /** The last stamp given here: one coordinator never gives a later write an earlier one. */
+  /** The last timestamp issued here. Never decreases. */
   lastStamp: number;
 };
 
@@ -74,7 +74,7 @@ export function ownersIn({ site, ring }: Pick<Quorum, "site" | "ring">, key: str
   return site.view === null ? [] : ownersOf(site.view, ring, key);
 }
 
-/** What is here of a key, as an owner or for one. */
+/** The local versions of a key, owned or hinted. */
 export function versionsHere({ held, guests }: Quorum, key: string): Versions {
   return held.get(key) ?? guests.get(key) ?? none;
 }
@@ -84,7 +84,7 @@ export function isOwner(state: Quorum, key: string): boolean {
   return ownersIn(state, key).includes(state.site.identity.site);
 }
 
-/** True where a key is new to this site, and it holds, or keeps for others, as many as it may. */
+/** True if the key is new and the store it belongs in is full. */
 export function isFull(state: Quorum, key: string): boolean {
   const { held, guests } = state;
   const most = limits.keysPerSite * limits.sitesPerPod;
@@ -92,7 +92,7 @@ export function isFull(state: Quorum, key: string): boolean {
   return !held.has(key) && !guests.has(key) && (isOwner(state, key) ? held : guests).size >= most;
 }
 
-/** The name of this life's stream of writes. */
+/** The name of this disk's write stream. */
 export function streamIn({ site: { identity }, life }: Quorum): string {
   return streamOf(identity.site, actorOf(identity.index, life));
 }
@@ -102,7 +102,7 @@ export function keep({ site }: Quorum, record: QuorumJournal): void {
   persist(site, [{ type: "quorum", record }]);
 }
 
-/** What this site has heard of a key, without holding it: whatever it writes next was written knowing it. */
+/** Records a version as observed without storing it, so that later local writes causally follow it. */
 export function learn(state: Quorum, version: Version): void {
   const { site, known } = state;
   site.shadow = mergeVectors(site.shadow, version.shadow);
@@ -114,12 +114,12 @@ export function learn(state: Quorum, version: Version): void {
 }
 
 /**
- * How a version came: written by a client here (`append`), sent by its coordinator (`apply`), or brought by
- * a repair, where only news is worth a line in the trace.
+ * How a version arrived: from a local client (`append`), from its coordinator (`apply`), or by `repair`, which is
+ * traced only if it changes something.
  */
 export type Way = "append" | "apply" | "repair";
 
-/** Brings a version of an owned key in; `read` is what its writer worked on. True when it is news here. */
+/** Merges in a version of an owned key. `read` is what its writer saw. Returns true if the key changed. */
 export function take(state: Quorum, version: Version, way: Way, read?: Versions): boolean {
   const { held, rule } = state;
   const { key } = version;
@@ -152,7 +152,7 @@ export function hold(state: Quorum, key: string, versions: Versions): void {
   state.merkle.touch(key);
 }
 
-/** Drops a version of an owned key: it is a tombstone that has been remembered for long enough. */
+/** Purges a tombstone of an owned key. */
 export function drop(state: Quorum, { key, opId }: Version): void {
   const before = state.held.get(key) ?? none;
   const after = before.filter((version) => version.opId !== opId);
@@ -161,7 +161,7 @@ export function drop(state: Quorum, { key, opId }: Version): void {
   keep(state, { kind: "forget", key, opId });
 }
 
-/** True where this version would leave more values unread beside it than a key may hold. */
+/** True if this version would exceed the sibling limit. */
 export function hasTooMany(state: Quorum, version: Version): boolean {
   const { rule } = state;
   const after = rule === "lww" ? none : join(rule, versionsHere(state, version.key), [version]);
@@ -177,11 +177,11 @@ function warnOfSiblings({ site, rule }: Quorum, key: string, before: Versions, a
 }
 
 /**
- * The version that a new one met here. Its author has read what is newest, so that is what it replaces, and
- * not an older copy that its own disk may have; and a key that comes back meets the deletion that was forgotten.
+ * The version a new one is traced against: the newest its author observed, even if the local replica is older, or the
+ * purged tombstone of a resurrected key.
  */
 function metBy(state: Quorum, before: Versions, version: Version, way: Way, read?: Versions): string | null {
-  // Whoever worked on what a quorum showed has replaced that, even nothing, and not what others wrote meanwhile.
+  // A read-modify-write replaces exactly what it read, not concurrent writes.
   if (read !== undefined) return metIn(read, version);
   const { rule } = state;
   const known = state.known.get(version.key) ?? none;
@@ -189,12 +189,12 @@ function metBy(state: Quorum, before: Versions, version: Version, way: Way, read
   if (way !== "append") return shown ?? (isGrave(known) ? shownOf(known).version : null);
   const heard = join(rule, before, known);
   const after = heard.length > 0 ? join(rule, heard, [version]) : none;
-  // Among siblings the newest is at the top; a field has a top of its own.
+  // Versions are sorted newest first; each field has its own newest.
   const top = version.field === undefined ? after[0]?.opId : metIn(after, version);
   return top === version.opId ? metIn(heard, version) : shown;
 }
 
-/** A version of a key that this site does not own is kept here for others: the trace says where it is. */
+/** Traces a version stored here on behalf of its owners. */
 export function traceGuest(
   state: Quorum,
   version: Version,
@@ -204,7 +204,7 @@ export function traceGuest(
 ): void {
   const met = metBy(state, before, version, way, read);
   learn(state, version);
-  // It holds no copy, so what it has read never comes here: with a slow clock it would seem to have won for good.
+  // A non-owner never stores what it read. Include that, or a write with a slow clock would appear to win.
   const against = state.rule === "lww" ? join("lww", before, read ?? none) : before;
   trace(state, version, way, met, before, join(state.rule, against, [version]));
 }
@@ -218,7 +218,7 @@ function trace(
   after: Versions,
 ): void {
   const { key, opId, op, stamp, stream, shadow, context } = version;
-  // What comes from before this mode was traced when it was written.
+  // Inherited data was traced when it was written.
   if (op === null) return;
   const { epoch } = site.leadership;
   const shows = metIn(after, version);

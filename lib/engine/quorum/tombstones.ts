@@ -7,33 +7,31 @@ import type { Post, Reach } from "./post";
 import { drop, isOwner, ownersIn, type Quorum, take } from "./state";
 import { isGrave, isTombstone } from "./version";
 
-/** How long deletions are remembered. */
+/** Tombstone garbage collection. */
 export type Tombstones = {
-  /** True for one that is past its time, so that it is taken in no more where it would change nothing. */
+  /** True for a tombstone past its grace period. */
   readonly isExpired: (version: Version) => boolean;
-  /** Forgets what is past its time (`tombstoneMs`), or takes it to whoever lacks it (`stable`). */
+  /** Purges expired tombstones or, under `stable`, sends them to the members that lack them. */
   readonly sweep: () => void;
   readonly onBury: (from: SiteId, message: SiteMessageOf<"quorum-bury">) => void;
   readonly onForget: (message: SiteMessageOf<"quorum-forget">) => void;
 };
 
-/** Tombstones that one sweep takes round; the next goes on. */
 const atOnce = 64;
 
-/** The tombstones of what is held here. */
 export function createTombstones(state: Quorum, post: Post, hints: Hints, reach: Reach): Tombstones {
   const { site, held } = state;
   /** By tombstone: who has confirmed it, where this site is the first of its owners. */
   const confirmed = new Map<string, Set<SiteId>>();
   const graceMs = () => site.view?.cluster.repair.tombstoneMs ?? "stable";
 
-  /** As in Cassandra the age is reckoned from the deletion's own stamp, so a clock that is ahead forgets early. */
+  /** As in Cassandra, age is measured from the tombstone's timestamp, so a fast clock purges early. */
   function isExpired(version: Version): boolean {
     const grace = graceMs();
     return typeof grace === "number" && isTombstone(version) && site.now.wall - version.stamp >= grace;
   }
 
-  /** Takes a tombstone to everybody; once all members have it, nobody can bring the key back. */
+  /** Sends a tombstone to every member and purges it once all confirm, when the key cannot be resurrected. */
   function takeRound(version: Version): void {
     const has = confirmed.get(version.opId) ?? new Set([site.identity.site]);
     confirmed.set(version.opId, has);

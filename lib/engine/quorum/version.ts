@@ -6,13 +6,12 @@ import type { Version } from "../../protocol/site/quorum";
 import type { TypedValue } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
 
-/** The rules of this mode: the newest version stays, or every one that no writer had read. */
+/** `lww` keeps the newest version; `siblings` keeps all concurrent ones. */
 export type QuorumRule = Extract<Cluster["merge"], "lww" | "siblings">;
 
 /** What is held of one key, the newest first: one version, or several that nobody has settled (`siblings`). */
 export type Versions = readonly Version[];
 
-/** Nothing is held of a key. */
 export const none: Versions = [];
 
 /** The value that a version leaves; null where it is a tombstone, or there is no version at all. */
@@ -21,10 +20,7 @@ export function contentOf(version: Version | null): TypedValue | null {
   return version?.op?.f === "delete" ? null : (version?.value ?? null);
 }
 
-/**
- * The value that versions leave together, where they are not siblings: the whole key's, with the fields of a
- * record that were written later by themselves.
- */
+/** Combines a whole-key version with later per-field versions. Not for siblings. */
 export function wholeOf(versions: Versions): TypedValue | null {
   const parts = versions.filter(({ field }) => field !== undefined).map(contentOf);
   const base = contentOf(versions.find(({ field }) => field === undefined) ?? null);
@@ -35,12 +31,11 @@ export function wholeOf(versions: Versions): TypedValue | null {
   return { type: "record", value: Object.fromEntries(new Map(fields.sort(([a], [b]) => order(a, b)))) };
 }
 
-/** True for a deletion. */
 export function isTombstone(version: Version): boolean {
   return contentOf(version) === null;
 }
 
-/** True where all that is left of a key is that it was deleted. */
+/** True if only tombstones remain. */
 export function isGrave(versions: Versions): boolean {
   return versions.length > 0 && versions.every(isTombstone);
 }
@@ -61,8 +56,8 @@ export function compareVersions(a: Version, b: Version): number {
 }
 
 /**
- * What a site that holds `here` holds once it has `there` too; `here` itself where that is nothing new.
- * Commutative, associative and idempotent under both rules.
+ * Merges two version sets, returning `here` itself if unchanged. Commutative, associative and idempotent under both
+ * rules.
  */
 export function join(rule: QuorumRule, here: Versions, there: Versions): Versions {
   const isHere = ({ opId }: Version) => here.some((one) => one.opId === opId);
@@ -76,7 +71,7 @@ export function join(rule: QuorumRule, here: Versions, there: Versions): Version
   return left.length === here.length && left.every(isHere) ? here : left;
 }
 
-/** True where nothing newer had to give way for `after`, nor anything that nobody in it had read. */
+/** True if `after` is at least as new as `before`: by timestamp under `lww`, causally under `siblings`. */
 export function isNewer(rule: QuorumRule, after: Versions, before: Versions): boolean {
   if (rule === "siblings") return covers(contextOf(after), contextOf(before.filter(({ op }) => op !== null)));
   const [[newest], [newestBefore]] = [after, before];
@@ -88,12 +83,12 @@ export function isNewer(rule: QuorumRule, after: Versions, before: Versions): bo
  * so no more is needed than the versions that are left (dotted version vectors: Preguiça et al., 2012).
  */
 function replaces(by: Version, one: Version): boolean {
-  // What is from before this mode everybody has seen.
+  // Every write supersedes inherited data.
   if (one.op === null) return by.op !== null;
   return (by.context?.[one.stream] ?? 0) >= (one.shadow[one.stream] ?? 0);
 }
 
-/** What a reader of these has read: they, and whatever their writers had. */
+/** The causal context of a read: these versions' dots and their own contexts. */
 export function contextOf(versions: Versions): Vector {
   const context: Record<string, number> = {};
   const raise = (stream: string, n: number) => {
@@ -111,7 +106,7 @@ export function presentIn(versions: Versions): Versions {
   return versions.filter((version) => !isTombstone(version));
 }
 
-/** The version that a write of the key, or of one field of it, meets: of what is held the newest of its kind. */
+/** Id of the newest version that a write to this key or field competes with. */
 export function metIn(versions: Versions, { field }: Version): string | null {
   if (field === undefined) return shownOf(versions).version;
   return versions.find((each) => each.field === undefined || each.field === field)?.opId ?? null;

@@ -9,14 +9,14 @@ export type Row = {
   sinceMono: number;
 };
 
-/** 1000 × ln(i + 1), because engines have no logarithm. */
+/** 1000 × ln(i + 1), tabulated because the built-in logarithm may differ between machines. */
 const ln1000 = [0, 693, 1099, 1386, 1609, 1792, 1946, 2079, 2197, 2303, 2398, 2485, 2565];
 /** 1000 × max(1, log10(n)) for pods of ten and more. */
 const log10Of = (n: number) => (n <= 10 ? 1000 : n === 11 ? 1041 : 1079);
 
 /**
- * How long a suspected member has for a refutation, in ms (Lifeguard, as in memberlist): long while only one
- * accuses it, shorter with every other that does, since one accuser may itself be the one that is ill.
+ * Lifeguard's suspicion timeout, as in memberlist. It shrinks with each confirmation, since a lone accuser may itself
+ * be faulty.
  */
 export function suspicionMs(
   pace: { readonly heartbeatMs: number; readonly timeoutMs: number },
@@ -33,7 +33,7 @@ export function suspicionMs(
 
 const severity = { alive: 0, suspect: 1, dead: 2 } as const;
 
-/** What hearsay makes of a row: the higher incarnation wins, in one incarnation the worse news, accusers add up. */
+/** Merges a gossiped row: the higher incarnation wins, then the worse state. Accusers accumulate. */
 export function mergeRow(mine: Row, heard: MemberRow, now: number): Row {
   const { incarnation, state, by } = heard;
   const isNewer = incarnation > mine.incarnation;

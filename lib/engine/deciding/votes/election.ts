@@ -10,13 +10,13 @@ import { believe } from "../believe";
 import { ask, highestEpoch, type Monitor, monitorsOf } from "./monitor";
 import { accountOf, reachOf, type Watched } from "./watch";
 
-/** The paces of a failover, in the proportions of the classroom (heartbeat 1 s, timeout 3 s). */
+/** Failover timings, scaled to the classroom (1 s heartbeat, 3 s timeout). */
 export function pacesOf({ detector }: Cluster) {
   const { heartbeatMs, timeoutMs } = detector;
   return {
     /**
-     * SENTINEL_MAX_DESYNC: monitors do not all start at once. As long as the real one, since messages take no less
-     * time here: two that ask within it get a vote each, and nobody leads for long.
+     * SENTINEL_MAX_DESYNC: the random start delay. Not scaled down, since latency is not either, and a split vote
+     * causes a long outage.
      */
     desyncMs: heartbeatMs,
     /** An election that takes longer is given up. */
@@ -32,8 +32,8 @@ export function votesNeeded({ monitors }: Cluster, count: number): number {
 }
 
 /**
- * Does what is due. `isAgreed`: enough monitors say that the configured primary is down. `renews`: the
- * primary that is owed a new epoch, since the cluster was changed under it.
+ * Advances the failover state machine. `isAgreed`: the primary is objectively down. `renews`: a healthy primary that
+ * needs a new epoch.
  */
 export function stepElection(monitor: Monitor, isAgreed: boolean, renews: SiteId | null): void {
   const { attempt, shell } = monitor;
@@ -67,7 +67,7 @@ export function stepElection(monitor: Monitor, isAgreed: boolean, renews: SiteId
   }
 }
 
-/** A failover that fails is left alone for long; what only numbers a reign anew disturbs nobody. */
+/** Schedules an election. A failed failover backs off for long; an epoch renewal is harmless and retries sooner. */
 function plan(monitor: Monitor, cluster: Cluster, isAgreed: boolean, renews: SiteId | null): void {
   const { site } = monitor.shell;
   const { desyncMs, electionMs, failoverMs } = pacesOf(cluster);
@@ -95,12 +95,12 @@ function begin(monitor: Monitor, renews: SiteId | null): void {
   });
 }
 
-/** A vote for this monitor, also its own. */
+/** Counts a vote for this monitor, including its own. */
 export function onVote(monitor: Monitor, from: SiteId, epoch: number): void {
   const { attempt, shell } = monitor;
   const { view, now } = shell.site;
   if (attempt?.phase !== "election" || attempt.epoch !== epoch || view === null) return;
-  // Also a monitor that was frozen meanwhile must not count what came too late.
+  // Check the deadline here too: the tab may have been frozen.
   if (isLate(view.cluster, attempt.sinceMono, now.mono)) return;
   const { renews, votes } = attempt;
   votes.add(from);
@@ -144,7 +144,7 @@ function promote(monitor: Monitor, candidate: SiteId, epoch: number, reason: str
   order(monitor.shell, promoting);
 }
 
-/** Connected, heard of lately, ready; the furthest log first, then the smaller id (Sentinel's order). */
+/** Picks among ready, recently seen replicas: longest log, then lowest id (Sentinel's order). */
 function chooseReplica({ shell, watch }: Monitor): Watched | null {
   const { site } = shell;
   const freshMs = 5 * (site.view?.cluster.detector.heartbeatMs ?? 0);

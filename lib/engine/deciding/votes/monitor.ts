@@ -27,21 +27,18 @@ export type Attempt =
 /** What another monitor said last about the primary. */
 type Answer = { readonly mono: number; readonly about: SiteId; readonly down: boolean };
 
-/**
- * What one monitor knows and does in this life. What it must not forget, its vote and the configuration, is
- * in `site`, since that is journalled.
- */
+/** A monitor's volatile state. Its vote and configuration live in `site`, which is journalled. */
 export type Monitor = {
   readonly shell: Shell;
   readonly doubt: SelfDoubt;
   readonly watch: Watch;
   readonly startedMono: number;
   readonly answers: Map<SiteId, Answer>;
-  /** The highest epoch in anything heard. */
+  /** The highest epoch in any message received. */
   epochHeard: number;
   /** When it last pinged everybody. */
   roundMono: number;
-  /** Since when the primary itself has said that it is none, as after a restart; null while it does not. */
+  /** When the primary began reporting another role, as after a restart; otherwise null. */
   restartedMono: number | null;
   /** True while enough monitors agree that the primary is down. */
   isAgreed: boolean;
@@ -78,7 +75,7 @@ export function isMonitor(shell: Shell): boolean {
   return monitorsOf(shell).includes(shell.site.identity.site);
 }
 
-/** Whom this monitor takes for the primary. */
+/** The primary in this monitor's configuration. */
 export function watchedPrimary({ shell }: Monitor): SiteId | null {
   return shell.site.configuration?.primary ?? null;
 }
@@ -93,17 +90,17 @@ function askingEpoch({ attempt }: Monitor): number | null {
   return attempt?.phase === "election" ? attempt.epoch : null;
 }
 
-/** A primary of a Redis Cluster that was shut out waits so long once it hears most others: a third of the time-out. */
+/** Fraction of the timeout that an isolated Redis Cluster primary waits after regaining a majority. */
 const pauseShare = 1 / 3;
 
 /**
- * `fencing: majority`: a primary may act for one time-out after it last heard most monitors. They ping it once a
- * heartbeat, so nobody has to grant it anything; what was lost in a cut it learns before it may act again.
+ * `fencing: majority`: a primary may act for one timeout after pings from most monitors. After a partition it pauses
+ * first, so that it learns of any failover. Returns the ping handler.
  */
 export function createMajority(shell: Shell): (from: SiteId) => void {
   const { site } = shell;
   const heardMono = new Map<SiteId, number>();
-  /** Since when it hears most monitors again; null while it never had to stop. */
+  /** When the majority was regained; null unless waiting to resume. */
   let backMono: number | null = null;
   return (from) => {
     const { beats, now, view } = site;
@@ -135,7 +132,7 @@ export function isDown(monitor: Monitor, primary: SiteId): boolean {
   return site.now.mono - monitor.restartedMono >= timeoutMs + 2 * heartbeatMs(monitor);
 }
 
-/** What the primary says of itself, as far as this monitor has heard. */
+/** The primary's latest self-report. */
 export function primarysAccount({ shell, watch }: Monitor, primary: SiteId): Account | null {
   return primary === shell.site.identity.site ? accountOf(shell) : watch.of(primary).account;
 }

@@ -8,7 +8,7 @@ import type { Shell } from "../../standing";
 import { isReady } from "../believe";
 import type { SelfDoubt } from "../self-doubt";
 
-/** What a site says of itself when a monitor asks. */
+/** A site's reply to a ping. */
 export type Account = Omit<SiteMessageOf<"pong">, "type">;
 
 /** What one monitor knows of one site. */
@@ -24,15 +24,15 @@ export type Watched = {
   strayMono: number | null;
 };
 
-/** The eyes of one monitor: it pings every site and keeps what they answer. */
+/** Pings every site for one monitor and tracks the replies. */
 export type Watch = {
   readonly of: (site: SiteId) => Watched;
   readonly all: () => readonly Watched[];
-  /** Its silence is counted from now. */
+  /** Restarts a site's silence timer. */
   readonly forget: (site: SiteId) => void;
   readonly ping: () => void;
   readonly onPong: (from: SiteId, account: Account) => void;
-  /** Judges every silence anew. */
+  /** Marks timed-out sites as subjectively down. */
   readonly judge: () => void;
   readonly silentMs: (watched: Watched) => number;
 };
@@ -44,7 +44,7 @@ export function accountOf(shell: Shell): Account {
   return { epoch, primary, leads: leads(site), ready: isReady(shell), position: mode.position() };
 }
 
-/** How far a site's disk is known to reach. */
+/** The site's last reported durable position. */
 export function reachOf({ account }: Watched): Position {
   return account?.position ?? { epoch: 0, lsn: 0 };
 }
