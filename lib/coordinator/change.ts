@@ -12,7 +12,7 @@ import { isLeaseOver } from "./lease";
 import { type Change, hasObeyed, isUnused, memberOf, type PodState, type Turn } from "./pod";
 import { issue, note } from "./view";
 
-/** Empties every site. Returns why not, or null when it has begun. */
+/** Starts erasing every site's data. Returns the reason for refusal, or null. */
 export function reset(turn: Turn): string | null {
   const { pod } = turn;
   if (pod.change !== null) return busy;
@@ -20,7 +20,7 @@ export function reset(turn: Turn): string | null {
   return null;
 }
 
-/** Makes a site primary: in an orderly way while the present one lives. Returns why not, or null. */
+/** Promotes a site, by switchover if the current primary is alive. Returns the reason for refusal, or null. */
 export function promote(turn: Turn, to: SiteId): string | null {
   const { pod } = turn;
   const { view } = pod;
@@ -47,7 +47,7 @@ export function promote(turn: Turn, to: SiteId): string | null {
   return null;
 }
 
-/** Gives the reign back in an orderly way, or not at all. Returns why not, or null when it has begun. */
+/** Like `promote`, but only by switchover. Returns the reason for refusal, or null. */
 export function failback(turn: Turn, to: SiteId): string | null {
   const { primary } = turn.pod.view;
   const isLed = primary !== null && memberOf(turn.pod, primary).status === "alive";
@@ -55,7 +55,7 @@ export function failback(turn: Turn, to: SiteId): string | null {
   return `There is no living primary to take the reign back from: promote ${cityOf(to)} instead, and risk what it lacks.`;
 }
 
-/** Asks a replica to take its place again. Returns why not, or null when it is asked. */
+/** Asks a site to rejoin as a replica. Returns the reason for refusal, or null. */
 export function rejoin({ pod, outputs }: Turn, site: SiteId): string | null {
   const { view } = pod;
   const city = cityOf(site);
@@ -87,7 +87,7 @@ function whyLossy({ reign, syncSet }: PodState): string {
     : `only ${listOf(holders.map(cityOf))} ${holders.length === 1 ? "is" : "are"} known to hold every acknowledged write.`;
 }
 
-/** Moves a change on. True while it holds up every other decision. */
+/** Advances the pending change. Returns true while it blocks all other decisions. */
 export function progress(turn: Turn): boolean {
   const { pod, now } = turn;
   const { change } = pod;
@@ -104,7 +104,7 @@ export function progress(turn: Turn): boolean {
   if (!isDue) return true;
   const mayStillWrite = !isQuiet(pod, change, now);
   if (mayStillWrite && waitsForLease(pod, plan)) return true;
-  // A reset carries nothing over, so it needs nobody's pause: a late primary empties itself when it hears of it.
+  // A reset keeps no data, so it need not wait: a late primary erases its own when the view arrives.
   if (mayStillWrite && plan.kind !== "reset") {
     pod.change = null;
     const who = pod.view.primary === null ? "The primary" : cityOf(pod.view.primary);

@@ -12,7 +12,7 @@ import { firstView, issue } from "./view";
 
 type Plan = Extract<Change["plan"], { kind: "configure" }>;
 
-/** Changes the axes. Returns why not, or null when the change is made or has begun. */
+/** Applies a new configuration, or starts draining for it. Returns the reason for refusal, or null. */
 export function configure(turn: Turn, cluster: Cluster, presets: PresetNames): string | null {
   const { pod } = turn;
   const before = pod.view.cluster;
@@ -43,7 +43,7 @@ export function finishConfigure(turn: Turn, plan: Plan, settled: boolean): void 
   else changeKind(turn, plan, settled);
 }
 
-/** Why a reign that was to go on through the change is over; null while it lasts. */
+/** Why the primary that should have stayed through the change has lost its role, or null. */
 export function whyInterrupted({ pod, now }: Turn, plan: Change["plan"]): string | null {
   return keepsAuthority(pod, plan) && !isDecidedBySites(pod.view.cluster) ? whyOver(pod, now) : null;
 }
@@ -62,8 +62,7 @@ function putInForce(turn: Turn, { cluster, words }: Plan): void {
   restartCounts(pod.sites.values(), now);
   // Anti-flapping counts only recoveries by the failover in force, not by the one it replaces.
   if (cluster.failover !== before.failover) pod.recoveredMono = null;
-  // Without a primary the sync set recorded for the last reign stays valid, as long as `ack` and
-  // `sync` promise the same.
+  // Without a primary, the last recorded sync set stays valid as long as `ack` and `sync` give the same guarantee.
   if (reigning !== null || promiseOf(cluster) !== promiseOf(before)) pod.syncSet = [];
   if (isDecidedBySites(cluster)) issue(turn, serving, `${words}: the sites begin a new epoch.`);
   else if (hasNoLog(cluster))
@@ -78,7 +77,7 @@ function reigningIn(pod: PodState): SiteId | null {
   return primary === null || isGone(memberOf(pod, primary)) ? null : primary;
 }
 
-/** What it means to be in the recorded sync set. */
+/** A comparison key for what membership of the sync set guarantees. */
 function promiseOf({ ack, sync: { rule, count } }: Cluster): string {
   return `${ack} ${rule} ${count}`;
 }

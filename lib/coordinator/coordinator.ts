@@ -97,7 +97,7 @@ function handle(turn: Turn, input: CoordinatorInput): void {
   }
 }
 
-/** After every input: whatever has become due. */
+/** Takes the decisions that are due. Runs after every input. */
 function settle(turn: Turn): void {
   if (progress(turn)) return;
   sowAgain(turn);
@@ -225,7 +225,7 @@ function allowForLateness(turn: Turn, lateMs: number): void {
     );
 }
 
-/** What follows from a site's silence. Where other sites can testify, silence alone does not make it dead. */
+/** The detector's finding for a site. Where witnesses are required, silence alone does not make it dead. */
 function findingOn(turn: Turn, member: Member): Finding | null {
   const { pod, now } = turn;
   const { cluster } = pod.view;
@@ -277,9 +277,9 @@ function waitingForIn(pod: PodState, mono: number): string | null {
   return isDecidedBySites(cluster) ? waitingForClaim(pod) : waitingFor(pod, mono);
 }
 
-/** How long the preferred primary must have kept up before it takes over again, in ms (30 s in earnest). */
+/** How long the preferred primary must keep up before failback (30 s in production). */
 const holdMs = 3000;
-/** No failback so soon after a failover: whatever caused that may not be over, in ms. */
+/** Minimum time between a failover and a failback, since the fault may not be over. */
 const settleMs = 6000;
 
 /** A replica keeps up if it reaches the primary's last reported position within this many heartbeats. */

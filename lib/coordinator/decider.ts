@@ -12,8 +12,8 @@ import type { Incumbent } from "./types";
 import { issue, note, noteOnce, waitingForFirst } from "./view";
 
 /**
- * How long the sites are asked for their positions once a reign has ended, in ms. Every site answers
- * a new view with a heartbeat, so usually this takes one round trip; the limit is for the silent.
+ * How long to collect log positions after a primary is removed. Sites answer a new view with a heartbeat, so this
+ * normally takes one round trip; the limit covers silent sites.
  */
 const raceMs = 100;
 
@@ -21,7 +21,7 @@ type Choice =
   | { readonly winner: Member; readonly reason: string }
   | { readonly winner: null; readonly reason: string };
 
-/** Ends a reign that is over, and begins the next one as soon as that is safe. One-writer modes only. */
+/** Decides failover: removes a failed primary and promotes a successor once that is safe. Primary-replica only. */
 export function decide(turn: Turn): void {
   const { pod, now } = turn;
   if (pod.view.primary !== null) {
@@ -40,7 +40,7 @@ export function decide(turn: Turn): void {
   } else if (!isHeardSoon(pod) && choice.reason !== pod.view.reason) issue(turn, {}, choice.reason);
 }
 
-/** Why the present reign is over; null while it lasts. */
+/** Why the current primary must be removed, or null. */
 export function whyOver(pod: PodState, now: number): string | null {
   const { view, reign } = pod;
   if (view.primary === null || reign === null) return null;
@@ -59,12 +59,12 @@ export function isGone({ status }: Member): boolean {
   return status === "dead" || status === "asleep";
 }
 
-/** True where a site that has failed is replaced without anybody being asked. */
+/** True if failover needs no operator. */
 function isAutomatic({ failover }: Cluster): boolean {
   return failover === "lease" || failover === "topology" || failover === "managed";
 }
 
-/** Why nobody may be promoted yet, by the rule of whichever safeguard is the first to object. */
+/** The first safeguard's objection to promoting any site yet, or null. */
 function whyHeld(pod: PodState, now: number): string | null {
   return (
     whyStoreDown(pod) ??
@@ -83,7 +83,7 @@ function whyUnnoticed({ view, reign, vacatedMono }: PodState, now: number): stri
   return `The provider has not made sure yet that ${cityOf(reign.primary)} has failed: that takes another ${seconds(leftMs)}.`;
 }
 
-/** Issues the view in which nobody is primary, which also asks every site for its position. `change`: what else is new in it. */
+/** Issues a view without a primary, which prompts every site to report its position. `change` is merged into it. */
 export function vacate(turn: Turn, reason: string, change: Partial<View> = {}): void {
   const { pod, now } = turn;
   pod.vacatedNumber = pod.view.number + 1;
@@ -92,7 +92,7 @@ export function vacate(turn: Turn, reason: string, change: Partial<View> = {}): 
   issue(turn, { phase: "serving", ...change, primary: null }, reason);
 }
 
-/** Begins a reign: a new epoch for this incarnation, with nobody but itself known to hold its writes. */
+/** Promotes this incarnation in a new epoch, with an empty sync set. */
 function appoint(turn: Turn, member: Member, reason: string): void {
   const { pod, now } = turn;
   const { view } = pod;
@@ -107,7 +107,7 @@ function appoint(turn: Turn, member: Member, reason: string): void {
   issue(turn, { cluster, epoch, primary: member.site, seed, phase: "serving" }, reason);
 }
 
-/** True once every live site has left the last primary and reported where its log ends, or `raceMs` is over. */
+/** True once every live site has left the last primary and reported its position, or `positionPollMs` has passed. */
 export function isRaceOver(pod: PodState, now: number): boolean {
   const alive = viewMembers(pod).filter(({ status }) => status === "alive");
   return (
@@ -167,14 +167,14 @@ function chooseFurthest(pod: PodState, former: SiteId): Choice {
   return { winner, reason: `${cityOf(winner.site)} succeeds ${cityOf(former)}: ${why}.` };
 }
 
-/** Without an automatic failover a primary that returns with its disk still reigns again by itself. */
+/** Without automatic failover, only the former primary is promoted, if it returns with its disk. */
 function chooseFormer(pod: PodState, { primary, diskLost }: Incumbent, why = whyWaiting(pod)): Choice {
   const winner = memberOf(pod, primary);
   if (diskLost || whyNot(pod, winner) !== null) return { winner: null, reason: why };
   return { winner, reason: `${cityOf(primary)} is back with its disk and reigns again, in a new epoch.` };
 }
 
-/** A pod without data: the first site of the list, or after a timeout the first that is there. */
+/** For an empty pod: the first member or, after a timeout, the first eligible one. */
 function chooseFirst(pod: PodState, now: number): Choice {
   const [first] = viewMembers(pod);
   if (first?.status === "alive") {
@@ -195,7 +195,7 @@ function chooseFirst(pod: PodState, now: number): Choice {
   };
 }
 
-/** What the operator asked for, if it is still possible; else the wish is dropped with a note. */
+/** The requested primary, if it is still eligible. Otherwise drops the request and records a note. */
 function chooseWish(turn: Turn): Choice | null {
   const { pod } = turn;
   const { wish } = pod;

@@ -3,10 +3,9 @@ import type { Cluster } from "../protocol/cluster";
 import { seconds } from "../protocol/words";
 
 /**
- * The arithmetic of accrual detectors: how surprising a silence is, given the rhythm of the heartbeats
- * before it, as phi = -log10(probability that the next one is merely late). Only additions,
- * multiplications, divisions and one square root are used: IEEE 754 rounds those the same way
- * everywhere, so that a run is the same on every machine. The logarithms of the language need not be.
+ * Phi accrual failure detection: phi = -log10(probability that the next heartbeat is merely late). Uses only basic
+ * arithmetic and a square root, which IEEE 754 rounds identically everywhere, so runs are reproducible across
+ * machines. The built-in logarithms give no such guarantee.
  */
 
 /** The intervals between the latest heartbeats of one site, in ms; at most `windowSize` of them. */
@@ -29,7 +28,7 @@ const log10e = Math.LOG10E;
 const phiThreshold = 8;
 const phiSuspect = 1;
 
-/** What is assumed before anything is known: the heartbeats that were agreed on, give or take a quarter (Akka). */
+/** Seeds the window with the configured interval ± 25%, as Akka does. */
 export function firstRhythm(heartbeatMs: number): Rhythm {
   const rhythm: Rhythm = { intervals: [], sum: 0, squares: 0 };
   add(rhythm, heartbeatMs * 0.75);
@@ -37,7 +36,6 @@ export function firstRhythm(heartbeatMs: number): Rhythm {
   return rhythm;
 }
 
-/** Takes one more interval into the window. */
 export function add(rhythm: Rhythm, ms: number): void {
   const { intervals } = rhythm;
   const oldest = intervals.length === windowSize ? (intervals.shift() ?? 0) : 0;
@@ -96,33 +94,28 @@ function logOnePlus(z: number): number {
 }
 
 /**
- * The failure detector is a traffic light per site. Green (`alive`): a heartbeat came lately. Amber
- * (`suspect`): one is overdue, or the connection closed; whoever can wait should wait. Red (`dead`):
- * nothing for `timeoutMs`; whatever depends on the site must go on without it. `asleep` is red too,
- * but the last heartbeat said that the page was hidden, so it is a pocketed phone rather than a crash.
+ * Failure detector state for one site. `suspect`: a heartbeat is overdue or the connection closed. `dead`: silent for
+ * `timeoutMs`. `asleep`: as dead, but the page was last reported hidden, which suggests a locked phone. Only a
+ * heartbeat or a new incarnation restores `alive`. A dead site may still be running: safety comes from leases.
  *
- * The light turns green by a heartbeat alone, or by a new incarnation, and worse by time alone. It
- * proves nothing: a red site may well be running. Safety comes from leases, never from this file.
- *
- * Heartbeats may also be missing because the coordinator itself was away (its process was stopped, its machine
- * slept): they lie unread in its inbox. So after a late tick no site is declared dead, and every count of silence
- * starts again (Cassandra guards itself against local pauses in the same way). On a busy machine every tick is a
- * little late: that time is taken off every site's silence. Both hold for every kind of detector below.
+ * Heartbeats may also be queued unread because the coordinator itself was paused. A very late tick therefore declares
+ * no site dead and restarts all silence timers (like Cassandra's local pause guard); smaller delays are deducted from
+ * every site's silence. This applies to every detector kind.
  */
 export type Watched = {
   status: Judgement;
   /** When the present count of silence began, in ms of the coordinator's clock. */
   countedFrom: number;
-  /** How regularly it has been heard of. */
+  /** Recent heartbeat intervals. */
   rhythm: Rhythm;
-  /** Until when its lease runs, where it has one; the `lease` detector looks at nothing else. */
+  /** Lease expiry, if it holds one. The `lease` detector uses only this. */
   readonly lease: { readonly until: number } | null;
 };
 
-/** `empty` is a site that nobody has taken, about which there is nothing to detect. */
+/** `empty` means that no seat has taken the site. */
 export type Judgement = "empty" | "alive" | "suspect" | "dead" | "asleep";
 
-/** A change of judgement with the sentence that a student can check. */
+/** A status change with user-facing evidence. */
 export type Finding = { readonly state: Exclude<Judgement, "empty">; readonly evidence: string };
 
 type Rule = Cluster["detector"];
@@ -132,10 +125,10 @@ export function suspectAfterMs(rule: Rule): number {
   return rule.heartbeatMs * 1.5;
 }
 
-/** How bad a silence is by one kind of detector, and the sentence that says so, which most ticks do not need. */
+/** A detector's reading. The evidence is lazy because most ticks do not need it. */
 type Gauge = { readonly level: "suspect" | "dead"; readonly evidence: () => string };
 
-/** What a punctual tick finds out about one site; null when nothing has changed. */
+/** Checks one site on a punctual tick. Returns null if its status is unchanged. */
 export function findSilence(watched: Watched, rule: Rule, now: number, hidden: boolean): Finding | null {
   if (watched.status !== "alive" && watched.status !== "suspect") return null;
   const found = gauge(watched, rule, now);
@@ -193,8 +186,8 @@ function gaugeLease(overMs: number): Gauge | null {
 }
 
 /**
- * The interval that ends with this heartbeat, if it belongs to the rhythm: an answer to a new view comes
- * between two beats, and the first interval after a failure measures the failure (Akka leaves it out too).
+ * Samples the interval ending with this heartbeat. Skips extra heartbeats that answer a new view and, like Akka, the
+ * first interval after a failure.
  */
 export function keepRhythm(watched: Watched, rule: Rule, now: number): void {
   const ms = now - watched.countedFrom;
@@ -202,7 +195,7 @@ export function keepRhythm(watched: Watched, rule: Rule, now: number): void {
   if (isUsual && ms >= rule.heartbeatMs / 2) add(watched.rhythm, ms);
 }
 
-/** True for a gap between two ticks after which the coordinator must distrust itself. */
+/** True if the gap between ticks means that the coordinator itself was paused. */
 export function isLateTick(gapMs: number, tickMs: number, rule: Rule): boolean {
   return gapMs > Math.max(4 * tickMs, rule.timeoutMs / 2);
 }
@@ -212,12 +205,12 @@ export function latenessOf(gapMs: number, tickMs: number): number {
   return gapMs > 2 * tickMs ? gapMs - tickMs : 0;
 }
 
-/** Counts the time that the coordinator was late by as nobody's silence. */
+/** Deducts the coordinator's own delay from every site's silence. */
 export function giveBack(all: Iterable<Watched>, lateMs: number, now: number): void {
   for (const watched of all) watched.countedFrom = Math.min(now, watched.countedFrom + lateMs);
 }
 
-/** Starts every count again, except of the sites already convicted: those need a heartbeat to return. */
+/** Restarts the silence timers of alive and suspect sites. Dead ones need a heartbeat to return. */
 export function restartCounts(all: Iterable<Watched>, now: number): void {
   for (const watched of all) {
     if (watched.status === "alive" || watched.status === "suspect") watched.countedFrom = now;

@@ -5,7 +5,7 @@ import { isLeaseOver } from "./lease";
 import { type Change, hasObeyed, type Member, memberOf, type PodState, type Turn, viewMembers } from "./pod";
 import { issue } from "./view";
 
-/** How long writes may stay paused for sites that do not come to agree, in ms. */
+/** Maximum write pause while waiting for the sites to converge. */
 const drainMs = 3000;
 
 export const busy = "Another change is under way; try again in a moment.";
@@ -17,7 +17,7 @@ export function begin(turn: Turn, plan: Change["plan"], reason: string): void {
   pod.change = { plan, sinceMono: now, viewNumber: pod.view.number };
 }
 
-/** True for a change after which the same authority goes on over the same data, and promises something else. */
+/** True for a configuration change that keeps the same decider and data generation. */
 export function keepsAuthority({ view }: PodState, plan: Change["plan"]): boolean {
   return plan.kind === "configure" && keepsKind(view.cluster, plan.cluster);
 }
@@ -54,7 +54,7 @@ export function isSettled(pod: PodState, { plan, viewNumber }: Change): boolean 
   return concerned.every((member) => first === undefined || compareLogs(member, first) === 0);
 }
 
-/** A heartbeat that is overdue is no reason to go on without a site: a busy page is enough for that. */
+/** Connected suspects are awaited too: a busy page is enough to delay a heartbeat. */
 function isAwaited({ status, connected }: Member): boolean {
   return status === "alive" || (status === "suspect" && connected);
 }
@@ -67,13 +67,12 @@ function hasAnsweredAll({ view }: PodState, { report }: Member): boolean {
   return view.cluster.mode === "consensus" || (report !== null && report.appliedLsn >= report.position.lsn);
 }
 
-/** True once nobody acknowledges anything more under the view that came before the pause. */
+/** True once no site can acknowledge a write under the view before the pause. */
 export function isQuiet(pod: PodState, { plan, viewNumber }: Change, now: number): boolean {
   const { view, reign } = pod;
   if (isDecidedBySites(view.cluster))
     return view.primary === null || hasObeyed(memberOf(pod, view.primary), viewNumber);
-  // A primary that stays through the change must report the pause itself: an expired lease would
-  // have ended its reign.
+  // A primary that stays through the change must report the pause itself: lease expiry would end its tenure.
   if (!keepsAuthority(pod, plan) && isLeaseOver(pod, now)) return true;
   if (reign === null) return hasNoLog(view.cluster);
   const holder = memberOf(pod, reign.primary);

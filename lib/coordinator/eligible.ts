@@ -6,7 +6,7 @@ import { votersToHear } from "../protocol/quorum";
 import { cityOf, listOf } from "../protocol/words";
 import { hasObeyed, type Member, memberOf, type PodState, viewMembers } from "./pod";
 
-/** Why a site outside the sync set may not become primary, as `whyNot` says it. */
+/** The result of `whyIneligible` for a site outside the sync set. */
 export const lacking = "may lack acknowledged writes";
 
 /** Why this site may not become primary, as the end of a sentence; null when it may. */
@@ -59,7 +59,7 @@ function votersNeeded({ view, syncSet }: PodState): number {
   return votersToHear(view.cluster.sync, syncSet.length);
 }
 
-/** How many voters, itself included, have given up the last reign and are not further ahead than `site`. */
+/** Counts the voters, including `site`, that have left the last primary and are not ahead of `site`. */
 function outranks(pod: PodState, site: SiteId): number {
   const candidate = memberOf(pod, site);
   return pod.syncSet
@@ -72,17 +72,14 @@ function holdsThisData({ view }: PodState, { report }: Member): boolean {
   return report !== null && report.role !== "rebuilding" && report.generation === view.generation;
 }
 
-/** Everybody who may become primary, in member order. */
+/** The sites that may be promoted, in member order. */
 export function eligible(pod: PodState): readonly Member[] {
   const whole = viewMembers(pod).filter((member) => whyNot(pod, member) === null);
   if (whole.length > 0 || !mayBeUnclean(pod)) return whole;
   return viewMembers(pod).filter((member) => whyNot(pod, member) === lacking);
 }
 
-/**
- * True where a copy that may lack something is better than none (Kafka's unclean leader election), and everybody
- * who lacks nothing is gone: one that has only fallen silent a moment ago is still waited for.
- */
+/** True if unclean leader election (Kafka) is enabled and every in-sync site is gone. Suspects are still awaited. */
 export function mayBeUnclean(pod: PodState): boolean {
   const { view, reign, syncSet } = pod;
   if (view.cluster.sync.unclean !== true || !hasSyncSet(view.cluster) || reign === null) return false;
@@ -98,8 +95,7 @@ export function compareLogs(a: Member, b: Member): number {
 }
 
 /**
- * The site whose log reaches furthest. Among equals the last primary, so that a reign is not moved
- * without need, then the first in member order.
+ * The site with the most advanced log. Ties go to the last primary, to avoid a needless move, then by member order.
  */
 export function furthestAhead(pod: PodState, members: readonly Member[]): Member | null {
   const former = members.filter(({ site }) => site === pod.reign?.primary);
@@ -116,7 +112,7 @@ export function whyNobody(pod: PodState): string {
   const tempting = viewMembers(pod).filter((member) => whyNot(pod, member) === lacking);
   const cost =
     tempting.length === 0 ? "nobody else is here" : `promoting ${cities(tempting)} could lose them`;
-  // The former primary held them too, but that it is gone is known: the sentence is about its replicas.
+  // The former primary is known to be gone, so the message names only its replicas.
   if (syncSet.length > 0 && view.cluster.sync.rule === "any") {
     const { count } = view.cluster.sync;
     return `Every acknowledged write is on ${count} of ${listOf(syncSet.map(cityOf))}, and who is furthest ahead of ${votersNeeded(pod)} of them is not known: ${everyReason(pod)}.`;

@@ -40,9 +40,8 @@ export function changeKind(
 }
 
 /**
- * Where the seed has lost its disk before anybody had its copy, the others still hold what was before the change: a
- * further generation begins with that. Only once every site has said that it waits, for one that is not heard may have
- * the copy, and writes on top of it.
+ * If the seed lost its disk before any full sync, starts another generation from the data the others still hold.
+ * Waits for every site to report that it is waiting: a silent one may have the snapshot and later writes.
  */
 export function sowAgain(turn: Turn): void {
   const { pod } = turn;
@@ -66,7 +65,7 @@ function holdsDataOf(generation: number, { report }: Member): boolean {
   return report?.generation === generation && (generation > 0 || report.position.lsn > 0);
 }
 
-/** The seed leads too, where the coordinator says who does. */
+/** Starts a generation from `seed`, which also becomes primary if the coordinator appoints primaries. */
 function sow(turn: Turn, seed: Member, change: Partial<View> & Pick<View, "cluster">, reason: string): void {
   const many = hasNoLog(change.cluster);
   turn.pod.reign = many ? null : { primary: seed.site, incarnation: seed.incarnation, diskLost: false };
@@ -74,7 +73,7 @@ function sow(turn: Turn, seed: Member, change: Partial<View> & Pick<View, "clust
   beginGeneration(turn, { ...change, primary: isLed ? seed.site : null, seed: seed.site }, reason);
 }
 
-/** Everybody starts empty; a primary that is there keeps the reign. */
+/** Starts an empty generation. A live primary keeps its role. */
 export function empty(turn: Turn): void {
   const { pod, now } = turn;
   const { view } = pod;
@@ -99,7 +98,7 @@ function beginGeneration(turn: Turn, change: Partial<View>, reason: string): voi
   issue(turn, { ...change, epoch, generation, phase: "serving" }, reason);
 }
 
-/** Whose data a new kind of generation starts from; null when nobody may give theirs. */
+/** The site whose data the next generation starts from, or null if none is eligible. */
 export function seedOf(pod: PodState): Member | null {
   const { view } = pod;
   if (hasNoLog(view.cluster)) return largestGroup(eligible(pod))[0] ?? null;
@@ -120,7 +119,7 @@ function isMajoritys(cluster: Cluster): boolean {
   return cluster.mode === "consensus" || isCertified(cluster);
 }
 
-/** The log that reaches furthest of a majority holds every write that another majority has acknowledged. */
+/** Majorities intersect, so the most advanced log in one holds every acknowledged write. */
 function furthestOfMajority(pod: PodState): Member | null {
   const answering = eligible(pod).filter((member) => hasObeyed(member, pod.change?.viewNumber ?? 0));
   const voters = votersOf(pod.view);
@@ -136,7 +135,7 @@ function largestGroup(members: readonly Member[]): readonly Member[] {
   return groups.reduce((best, group) => (group.length > best.length ? group : best), []);
 }
 
-/** Sites of an older generation copy from the seed, so a seed that is gone is replaced. Many writers only. */
+/** Replaces a failed seed, since sites of an older generation sync from it. Only for modes without a log. */
 export function replaceSeed(turn: Turn): void {
   const { pod, now } = turn;
   const { seed } = pod.view;

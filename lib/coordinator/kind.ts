@@ -14,7 +14,7 @@ function kindOf(cluster: Cluster): string {
   if (cluster.mode === "quorum") return `quorums ${cluster.merge}`;
   // Which of two concurrent writes a site kept depends on their order, so another order needs a new generation.
   if (hasNoLog(cluster)) {
-    // Sites that forget deletions by the clock may differ where those that wait for each other must not.
+    // Sites that expire tombstones by time may diverge; those that wait for acknowledgements must not.
     const forgets = typeof cluster.repair.tombstoneMs === "number" ? "forgets" : "remembers";
     return `everybody ${cluster.lww.order} ${cluster.lww.unit} ${forgets}`;
   }
@@ -30,7 +30,7 @@ export function isAppointed(cluster: Cluster): boolean {
   return !isDecidedBySites(cluster) && !hasNoLog(cluster);
 }
 
-/** True where the same authority goes on over the same kind of data. */
+/** True if the change needs no new generation. */
 export function keepsKind(before: Cluster, after: Cluster): boolean {
   return kindOf(before) === kindOf(after);
 }
@@ -64,7 +64,7 @@ export function isTuning(before: Cluster, after: Cluster, { from, to }: PresetNa
   );
 }
 
-/** What somebody did who changed it: "switched from postgres-async to etcd-raft", "changed ack and sync". */
+/** For example "switched from postgres-async to etcd-raft" or "changed ack and sync". */
 export function changeWords(before: Cluster, after: Cluster, { from, to }: PresetNames): string {
   if (to !== null && to !== from) return `switched from ${from ?? "settings of its own"} to ${to}`;
   return `changed ${listOf(changedAxes(before, after))}`;

@@ -39,7 +39,7 @@ export function answerBeat(turn: Turn, member: Member, beat: Heartbeat): void {
   });
 }
 
-/** Takes over the primary's proposal, durably before it is echoed. Proposals under an older view are void. */
+/** Persists the primary's proposed sync set before echoing it. Ignores proposals from older views. */
 function recordSyncSet(turn: Turn, beat: Heartbeat): void {
   const { pod } = turn;
   const { view } = pod;
@@ -52,8 +52,8 @@ function recordSyncSet(turn: Turn, beat: Heartbeat): void {
 }
 
 /**
- * Ends a lease that its holder has proved to have given up: by its release, or by obeying the view
- * that ended its reign. A newer incarnation proves nothing about an older one.
+ * Ends a lease that its holder has released, or given up by applying the view that demoted it. A newer incarnation
+ * proves nothing about an older one.
  */
 export function endLease(member: Member): void {
   if (member.lease?.incarnation === member.incarnation) member.lease = null;
@@ -71,7 +71,7 @@ function mayHold({ view }: PodState, { site, lease, incarnation }: Member, now: 
   return !hasRestartedAlone;
 }
 
-/** Why nobody may be promoted yet, whoever it would be; null when the way is free. */
+/** Why a lease or the quiet period after a restart still blocks promotion, or null. */
 export function whyTooEarly(pod: PodState, now: number): string | null {
   if (now < pod.quietUntil) {
     return `The coordinator has just restarted and promotes nobody for another ${seconds(pod.quietUntil - now)}.`;
@@ -100,8 +100,8 @@ export function whyStoreDown(pod: PodState): string | null {
 }
 
 /**
- * May this primary be told to go on? With its store, always. Without it only in failsafe mode, while every
- * other member confirms it (all of them, not a majority: whoever is missing might have been promoted).
+ * Renewal needs the store, except in failsafe mode while every other member confirms the primary. A majority is not
+ * enough: a missing member might have been promoted.
  */
 function mayRenew(turn: Turn, primary: SiteId): boolean {
   const { pod } = turn;
@@ -112,7 +112,7 @@ function mayRenew(turn: Turn, primary: SiteId): boolean {
   return whyDown === null || goesOn;
 }
 
-/** The other members that nobody hears: neither the coordinator nor the primary itself. */
+/** Members unreachable from both the coordinator and the primary. */
 function unconfirmed(pod: PodState, primary: SiteId): readonly SiteId[] {
   const heard = memberOf(pod, primary).report?.peers ?? [];
   return pod.view.members.filter(
@@ -140,7 +140,7 @@ export function needsProof({ failover, fencing }: Cluster): boolean {
   return failover === "managed" || fencing.includes("stonith");
 }
 
-/** Why the former primary may still be acting, for all that is proven; null when it cannot be. */
+/** Why promotion still awaits proof of fencing, or null. */
 export function whyUnproven(pod: PodState): string | null {
   const { reign, view } = pod;
   if (reign === null || !needsProof(view.cluster) || isStopped(pod, reign)) return null;
@@ -162,7 +162,7 @@ export function fence(turn: Turn): void {
   outputs.push({ type: "fence", site: reign.primary, incarnation: reign.incarnation });
 }
 
-/** The proof has come: whatever that incarnation was granted is void. */
+/** Records that the incarnation was stopped, and voids its lease. */
 export function onFenced(turn: Turn, stopped: NonNullable<PodState["stopped"]>): void {
   const { pod } = turn;
   const member = memberOf(pod, stopped.site);
@@ -172,7 +172,7 @@ export function onFenced(turn: Turn, stopped: NonNullable<PodState["stopped"]>):
   note(turn, `${cityOf(stopped.site)} is proven to have stopped.`);
 }
 
-/** True once the stop is proven, the site has said goodbye, or it reports the view that ended its reign. */
+/** True once the former primary is fenced, has released its lease, or has applied the view that demoted it. */
 function isStopped(pod: PodState, { primary, incarnation }: Incumbent): boolean {
   const { stopped, vacatedNumber } = pod;
   const member = memberOf(pod, primary);

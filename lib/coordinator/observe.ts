@@ -5,8 +5,8 @@ import { type Member, memberOf, type PodState, type Turn, viewMembers } from "./
 import { issue, nobodyClaims, noteOnce } from "./view";
 
 /**
- * How far an epoch may jump between two reports, where the sites number the epochs themselves: a site that
- * was cut off counts on alone, a forged report may claim anything.
+ * Largest credible epoch jump between reports when sites number epochs. An isolated site keeps incrementing, but a
+ * forged report could claim anything.
  */
 export const epochStep = 10_000;
 
@@ -63,7 +63,7 @@ function epochOf({ report }: Member): number {
   return report?.epoch ?? 0;
 }
 
-/** True if the site has said goodbye, has restarted, or reports that it is not primary any more. */
+/** True if the site has left, restarted or reported another role. */
 function hasTakenBack({ reign }: PodState, { left, report, incarnation }: Member): boolean {
   if (left || (reign !== null && incarnation > reign.incarnation)) return true;
   return report !== null && report.role !== "primary";
@@ -87,7 +87,7 @@ function announceClaim(turn: Turn, { site, incarnation }: Member, epoch: number)
   );
 }
 
-/** Names the configuration change in the view of the first reign after it. */
+/** Prefix that names a configuration change in the first epoch after it. */
 function changed({ epoch, change }: View): string {
   return change !== null && epoch <= change.above ? `${change.words}. ` : "";
 }

@@ -13,7 +13,7 @@ export type Member = Watched & {
   /** The latest incarnation that connected; 0 before the first. */
   incarnation: number;
   connected: boolean;
-  /** This incarnation said goodbye: it will never act again. */
+  /** This incarnation sent `release` and will never act again. */
   left: boolean;
   /** When the last heartbeat of any incarnation arrived; null before the first. */
   beatMono: number | null;
@@ -21,7 +21,7 @@ export type Member = Watched & {
   report: Heartbeat | null;
   /** The lease granted here that may still run, by our clock; an older incarnation may be its holder. */
   lease: { readonly incarnation: number; readonly until: number } | null;
-  /** Number of the view that ended this site's last reign; null before the first end. */
+  /** Number of the view that last demoted this site, or null. */
   demotedBy: number | null;
 };
 
@@ -31,7 +31,7 @@ export type Change = {
     | {
         readonly kind: "configure";
         readonly cluster: Cluster;
-        /** "Changed ack and sync", "Switched from yjs to riak", as the view says it that puts the change in force. */
+        /** Description for the view's reason, such as "Changed ack and sync". */
         readonly words: string;
       }
     | { readonly kind: "reset" }
@@ -41,7 +41,7 @@ export type Change = {
   readonly viewNumber: number;
 };
 
-/** A site that is wanted as primary, and by whom. `orderly`: only if it holds everything. */
+/** A requested promotion. `orderly`: only if no write is lost. `wanted`: the reason to show. */
 export type WantedPrimary = { readonly site: SiteId; readonly orderly: boolean; readonly wanted: string };
 
 /**
@@ -61,12 +61,12 @@ export type PodState = {
   readonly sites: ReadonlyMap<SiteId, Member>;
   view: View;
   syncSet: readonly SiteId[];
-  /** Null while there is no data that anybody has acknowledged. */
+  /** The current or last primary. Null while there is no acknowledged data. */
   reign: Incumbent | null;
-  /** The view that ended the last reign and asked everybody for their positions. */
+  /** Number of the view that removed the last primary and polled for positions. */
   vacatedNumber: number;
   vacatedMono: number;
-  /** True for a pod that starts without memory. */
+  /** True if the pod started without persisted state. */
   readonly isNew: boolean;
   /** A restarted coordinator promotes nobody before this. */
   readonly quietUntil: number;
@@ -82,7 +82,7 @@ export type PodState = {
   fenceAskedMono: number | null;
   /** When a site last took over from one that had failed; not remembered across restarts. */
   recoveredMono: number | null;
-  /** How the preferred primary follows the present one; null while it could not take over anyway. */
+  /** The preferred primary's catch-up progress; null while it is ineligible. */
   chase: Chase | null;
   /** The last note on each subject, so that a condition that lasts is noted once. */
   readonly said: Map<string, string>;
@@ -91,7 +91,7 @@ export type PodState = {
 /** One input being handled: its time, and the outputs so far. */
 export type Turn = { readonly pod: PodState; readonly now: number; readonly outputs: CoordinatorOutput[] };
 
-/** A member of this pod; the host never speaks of others. */
+/** Throws if the site is not in this pod. */
 export function memberOf(pod: PodState, site: SiteId): Member {
   return must(pod.sites.get(site), "the host speaks of sites of this pod alone");
 }
@@ -101,7 +101,7 @@ export function viewMembers(pod: PodState): readonly Member[] {
   return pod.view.members.map((site) => memberOf(pod, site));
 }
 
-/** The highest epoch heard of: where the sites number them, some may be further than the view. */
+/** The highest known epoch. Sites that number epochs themselves may be ahead of the view. */
 export function highestEpoch({ view, sites }: PodState): number {
   return Math.max(view.epoch, ...[...sites.values()].map(({ report }) => report?.epoch ?? 0));
 }
@@ -111,7 +111,7 @@ export function isUnused(pod: PodState): boolean {
   return pod.isNew && pod.waitingSince === null;
 }
 
-/** True for the very incarnation that the present epoch was given to. */
+/** True only for the incarnation that was granted the current epoch. */
 export function isReigning({ view, reign }: PodState, member: Member): boolean {
   return (
     view.primary === member.site &&
@@ -122,7 +122,7 @@ export function isReigning({ view, reign }: PodState, member: Member): boolean {
   );
 }
 
-/** True once the site has told that it obeys view `number` or a later one. */
+/** True once the site has reported view `number` or later. */
 export function hasObeyed(member: Member, number: number): boolean {
   return member.report !== null && member.report.viewNumber >= number;
 }

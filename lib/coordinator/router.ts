@@ -10,8 +10,8 @@ import { createRouting, forgetRoutes } from "./routes/state";
 import { type Choice, none, type Surroundings } from "./routes/surroundings";
 
 /**
- * Where the edge sends the requests of the world's clients. It knows only the views that reached it, what sites
- * announce and answer, and which connections failed. Its clients' DNS caches and open connections are kept here too.
+ * Routes client requests at the edge, using only the views it has received, site responses and connection failures.
+ * Also models the clients' DNS caches and open connections.
  */
 export type Router = {
   readonly setView: (view: View) => void;
@@ -20,9 +20,9 @@ export type Router = {
   readonly announce: (site: SiteId) => void;
   /** The connections to a site broke: its clients look its name up again. */
   readonly lost: (site: SiteId) => void;
-  /** What became of a session's request: some failures close its connection. */
+  /** Reports a request's outcome. Some errors close the session's connection. */
   readonly ended: (session: SessionId, error: ErrorCode | null) => void;
-  /** Refuses the answer of an overtaken reign, with `router` or `token` among the fencing. */
+  /** Rejects responses from an older epoch, under `router` or `token` fencing. */
   readonly admit: (outcome: Outcome, isRead: boolean) => Outcome;
   /** How often `check` is due, in ms; null where nothing is checked. */
   readonly checkEveryMs: () => number | null;

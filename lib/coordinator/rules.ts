@@ -3,7 +3,7 @@ import { isDecidedBySites } from "../protocol/deciders";
 import type { View } from "../protocol/view";
 import type { Coordinator, CoordinatorOutput } from "./types";
 
-/** What holds of everything that a coordinator decides. One that breaks a rule is begun again from its memory. */
+/** The coordinator's invariants. After a violation it is restarted from its persisted state. */
 export const coordinatorRules = {
   epochs: "Epochs only rise.",
   views: "Views are numbered upwards.",
@@ -14,12 +14,12 @@ export const coordinatorRules = {
   leases: "Only the primary of the present view is granted a lease.",
 } as const;
 
-/** The same coordinator, held to the rules after every input. */
+/** Wraps a coordinator to assert the invariants after every input. */
 export function heldToRules(coordinator: Coordinator): Coordinator {
-  /** The last view that it gave to the store, and the last that anybody was sent. */
+  /** The last view persisted, and the last one sent. */
   let view: View | null = null;
   let told: View | null = null;
-  /** The last that named a primary. */
+  /** The last view sent that named a primary. */
   let reign: View | null = null;
 
   function look(output: CoordinatorOutput): void {

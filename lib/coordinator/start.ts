@@ -7,7 +7,7 @@ import { announce, firstView, issue, note } from "./view";
 
 type Start = Extract<CoordinatorInput, { type: "start" }>;
 
-/** A new pod, or one that the coordinator remembers after a restart. */
+/** Creates the pod's state, restoring it from `memory` after a restart. */
 export function startPod(start: Start, outputs: CoordinatorOutput[]): PodState {
   const { mono: now, memory } = start;
   const pod = createPod(start);
@@ -15,7 +15,7 @@ export function startPod(start: Start, outputs: CoordinatorOutput[]): PodState {
   if (memory === null) announce(turn);
   else {
     note(turn, `The coordinator has restarted: it promotes nobody for ${seconds(memory.quietMs)}.`);
-    // The plan behind a pause is not remembered; what it was for can be asked for again.
+    // Pending changes are not persisted; the operator can request them again.
     if (memory.view.phase === "draining") {
       issue(
         turn,

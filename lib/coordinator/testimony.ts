@@ -4,7 +4,7 @@ import { cityOf, listOf } from "../protocol/words";
 import { type Finding, suspectAfterMs } from "./detector";
 import { type Member, type PodState, viewMembers } from "./pod";
 
-/** What the sites testify of one of them: it is gone, it is not, or nobody can be asked. */
+/** The other sites' verdict on a site: failed, alive, or no witnesses. */
 export type SiteTestimony =
   | { readonly verdict: "gone"; readonly finding: Finding }
   | { readonly verdict: "there"; readonly why: string }
@@ -17,8 +17,8 @@ export function needsWitnesses({ detector, failover }: Cluster): boolean {
 }
 
 /**
- * Asks the sites that are alive about `member`, in the way of the cluster's detector. Accusers are enough
- * by themselves; replicas are asked about a site that is unreachable from here (`silence` convicts it).
+ * Consults live sites about `member`. SWIM and monitors count failure reports; other detectors ask its replicas, once
+ * `silence` shows it unreachable from the coordinator.
  */
 export function testimonyOf(
   pod: PodState,
@@ -42,9 +42,8 @@ export function childrenOf({ view }: PodState, site: SiteId): readonly SiteId[] 
 }
 
 /**
- * The replicas as witnesses (orchestrator's DeadMaster): a site is gone if nobody hears it here *and* every
- * replica of it that can be asked says that its stream is broken. If one still streams, the site lives and
- * only the way from here to it is cut; if none can be asked, nothing is known.
+ * Replicas as witnesses (orchestrator's DeadMaster): an unreachable site is dead only if all its reachable replicas
+ * report broken replication. If none is reachable, nothing is concluded.
  */
 function byReplicas(pod: PodState, { site }: Member): SiteTestimony {
   const children = childrenOf(pod, site);
@@ -60,7 +59,7 @@ function byReplicas(pod: PodState, { site }: Member): SiteTestimony {
   return { verdict: "gone", finding: { state: "dead", evidence } };
 }
 
-/** The sites' own detectors as witnesses: enough of them must accuse, and it must be overdue here as well. */
+/** A site is dead if enough peers report it dead and its heartbeat is overdue here too. */
 function accused(pod: PodState, member: Member, now: number, enough: number): SiteTestimony {
   const others = viewMembers(pod).filter(({ site }) => site !== member.site);
   if (others.length === 0) return { verdict: "none" };

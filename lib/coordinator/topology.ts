@@ -7,10 +7,10 @@ import { type Member, type PodState, type Turn, viewMembers } from "./pod";
 import { childrenOf } from "./testimony";
 import { issue, note } from "./view";
 
-/** After one automatic recovery no second one for this long, in ms (orchestrator's 3,600 s, in class). */
+/** Minimum time between automatic recoveries (3,600 s in orchestrator). */
 const antiFlapMs = 60_000;
 
-/** Why a failed primary is left alone this time; null when the way is free. */
+/** Why anti-flapping blocks a failover, or null. */
 export function whyFlapping(pod: PodState, now: number): string | null {
   const { recoveredMono, view } = pod;
   if (view.cluster.failover !== "topology" || recoveredMono === null) return null;
@@ -37,7 +37,7 @@ export function reparent(turn: Turn): void {
   );
 }
 
-/** Says who was further ahead than the winner and could not be chosen: what only they hold is lost. */
+/** Notes ineligible sites that were ahead of the winner, whose extra writes are lost. */
 export function noteSkipped(turn: Turn, winner: Member): void {
   const { pod } = turn;
   const ahead = viewMembers(pod).filter(

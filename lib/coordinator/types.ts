@@ -6,18 +6,18 @@ import type { TraceBody } from "../protocol/trace";
 import type { Role, Status, View } from "../protocol/view";
 import type { PresetNames } from "./kind";
 
-/** What the coordinator must never forget: given back at `start`, handed out by `persist`. */
+/** Durable state: emitted by `persist` and passed back in `start`. */
 export type CoordinatorMemory = {
   readonly view: View;
   /** The only sites that may succeed the primary under `ack: sync`; recorded before the primary relies on it. */
   readonly syncSet: readonly SiteId[];
-  /** Who reigns, or reigned last, over the present data; null while there is nothing to lose. */
+  /** The current or last primary of this data; null while there is none to lose. */
   readonly reign: Incumbent | null;
   /** How long a restarted coordinator promotes nobody: no lease granted before the restart outlives it. */
   readonly quietMs: number;
 };
 
-/** Who reigns: one incarnation of a site. It holds every write it acknowledged, unless its disk is lost. */
+/** The incarnation appointed primary. It holds every write it acknowledged, unless its disk is lost. */
 export type Incumbent = {
   readonly primary: SiteId;
   readonly incarnation: number;
@@ -43,9 +43,9 @@ export type CoordinatorInput =
   | { readonly type: "connected"; readonly mono: number; readonly site: SiteId; readonly incarnation: number }
   /** The connection closed: a hint (suspect), never a proof. */
   | { readonly type: "disconnected"; readonly mono: number; readonly site: SiteId }
-  /** Comes every `tickMs`; a late one convicts nobody. */
+  /** Sent every `tickMs`. A late tick declares no site dead. */
   | { readonly type: "tick"; readonly mono: number }
-  /** `presets`: what the clusters before and after are called, for the sentences that say it. */
+  /** `presets` names the old and new configuration, for messages. */
   | {
       readonly type: "configure";
       readonly mono: number;
@@ -58,9 +58,9 @@ export type CoordinatorInput =
   | { readonly type: "forget"; readonly mono: number; readonly site: SiteId }
   /** Operator action: switch over to this site in an orderly way if the primary lives, else promote it. */
   | { readonly type: "promote"; readonly mono: number; readonly site: SiteId }
-  /** Operator action: give the reign back to this site, in an orderly way or not at all. */
+  /** Operator action: fail back to this site, by switchover only. */
   | { readonly type: "failback"; readonly mono: number; readonly site: SiteId }
-  /** Operator action: the site is to take its place as a replica again. */
+  /** Operator action: make the site rejoin as a replica. */
   | { readonly type: "rejoin"; readonly mono: number; readonly site: SiteId }
   /** Proof, after a `fence`: that incarnation of the site has been stopped and never acts again. */
   | {
@@ -96,7 +96,7 @@ export type SiteBelief = {
   readonly hidden: boolean;
   /** Whom a replica streams from; null for a primary, and where nothing is known. */
   readonly upstream: SiteId | null;
-  /** Whom the monitor beside it names; null where none runs. */
+  /** The primary according to the site's monitor; null without a monitor. */
   readonly configured: Configured | null;
 };
 

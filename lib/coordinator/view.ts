@@ -76,7 +76,7 @@ export function sendView({ pod, outputs }: Turn, to: SiteId): void {
   outputs.push({ type: "send", to, message: { type: "view", view: pod.view } });
 }
 
-/** Hands out what must survive a restart; outputs after it depend on it. */
+/** Emits the durable state. Later outputs depend on it having been stored. */
 export function remember({ pod, now, outputs }: Turn): void {
   outputs.push({ type: "persist", memory: memoryOf(pod, now) });
 }

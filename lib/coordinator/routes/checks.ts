@@ -11,7 +11,7 @@ export function createChecks() {
   const sites = new Map<SiteId, Health>();
 
   return {
-    /** Before its first check a server is what it is taken for (HAProxy's `init-state`). */
+    /** Sets each server's state before its first check (HAProxy's `init-state`). */
     begin(members: readonly SiteId[], isTakenForWell: (site: SiteId) => boolean): void {
       for (const site of members)
         if (!sites.has(site)) sites.set(site, { up: isTakenForWell(site), streak: 0 });

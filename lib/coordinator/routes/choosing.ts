@@ -7,10 +7,9 @@ import { gslb } from "./health";
 import type { Routing } from "./state";
 import { type Choice, fromHome, none, type Surroundings } from "./surroundings";
 
-/** Whose request is to be routed, and when. */
 type Asking = { readonly session: SessionId; readonly nowMs: number };
 
-/** With `sticky` among the session guarantees a session stays where it is until nothing answers there. */
+/** Picks the site for a request. A `sticky` session stays with its site until that becomes unreachable. */
 export function choose(routing: Routing, view: View, asking: Asking): Choice {
   const { route, session: guarantees } = view.cluster;
   if (route === "sticky" || !guarantees.includes("sticky")) return byRoute(routing, view, asking);
@@ -107,8 +106,8 @@ function byDelay(around: Surroundings, view: View, session: SessionId): readonly
 }
 
 /**
- * Asks the monitors who is primary. Clients of Redis Sentinel believe the first that answers; who asks
- * `most` of them needs a majority, and believes the answer with the highest epoch.
+ * Asks the monitors for the primary. `first` trusts the first answer, like Redis Sentinel clients; `most` needs a
+ * majority and takes the highest epoch.
  */
 function askMonitors(
   { members, cluster }: View,

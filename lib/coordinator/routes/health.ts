@@ -4,7 +4,7 @@ import type { View } from "../../protocol/view";
 import { saysPrimary } from "./checks";
 import type { Routing } from "./state";
 
-/** `gslb` in class: a check a second, three failures, answers cached for five seconds (Route 53: 10, 3, 60). */
+/** Classroom timings for `gslb`. Route 53 uses 10 s checks, 3 failures and a 60 s TTL. */
 export const gslb = { checkMs: 1000, fall: 3, rise: 1, ttlMs: 5000 };
 
 /** How often `checkHealth` is due, in ms; null where nothing is checked. */
@@ -26,7 +26,7 @@ export function checkHealth({ around, checks }: Routing, { cluster }: View): voi
   const { route } = cluster;
   if (route === "gslb") checks.check(gslb, (site) => around.ask(site) !== null);
   else if (typeof route === "object" && "proxyCheckMs" in route) {
-    // With many writers whoever answers serves; with one only whoever says that it is primary.
+    // If every site takes writes, any response passes; otherwise only a primary's does.
     const serves = (site: SiteId) => {
       const report = around.ask(site);
       return everySiteWrites(cluster.mode) ? report !== null : saysPrimary(report);

@@ -3,10 +3,10 @@ import { cityOf } from "../../protocol/words";
 import { createChecks } from "./checks";
 import { type Choice, none, type Surroundings } from "./surroundings";
 
-/** What the edge remembers of its routing. */
+/** The router's mutable state. */
 export type Routing = {
   readonly around: Surroundings;
-  /** What its clients have looked up. */
+  /** The clients' DNS caches and connections. */
   dns: ReturnType<typeof createDns>;
   /** Which sites pass the checks of a proxy or a name server. */
   checks: ReturnType<typeof createChecks>;
@@ -22,7 +22,7 @@ export function createRouting(around: Surroundings): Routing {
   return { around, ...nothingKnown(), turn: 0, vip: null };
 }
 
-/** Other routes are in force: what was looked up, found and kept under the earlier ones is void. */
+/** Clears DNS caches, health checks and sticky sessions after the routing policy changes. */
 export function forgetRoutes(routing: Routing): void {
   Object.assign(routing, nothingKnown());
 }

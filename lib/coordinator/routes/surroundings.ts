@@ -3,25 +3,25 @@ import type { Configured } from "../../protocol/coordination/message";
 import type { SessionId, SiteId } from "../../protocol/ids";
 import type { Role, View } from "../../protocol/view";
 
-/** What a site says of itself when it is asked. */
+/** A site's response to a health check. */
 export type SelfReport = {
   readonly role: Role;
   readonly epoch: number;
-  /** Whom the monitor beside it takes for the primary; null where none runs. */
+  /** The primary according to the site's monitor; null without a monitor. */
   readonly configured: Configured | null;
   /** How many writes it holds, where every site takes some. */
   readonly writes?: number;
 };
 
-/** What can be seen from the edge, or from one city. */
+/** The network as seen from the edge or from one city. */
 export type Surroundings = {
-  /** The city whose people look around; absent at the edge, where they come from anywhere. */
+  /** The clients' city. Absent at the edge. */
   readonly home?: SiteId;
   /** True when a connection to the site stands, or would be accepted. */
   readonly isConnected: (site: SiteId) => boolean;
-  /** False for a site that the clients pass over while there is another; absent where they see at once who is up. */
+  /** False for a site that clients avoid while another is available. Absent if they see failures immediately. */
   readonly isWell?: (site: SiteId) => boolean;
-  /** The site's answer to a check; null when none comes. Checks take no time in this miniature. */
+  /** Probes a site, instantaneously. Null if it does not respond. */
   readonly ask: (site: SiteId) => SelfReport | null;
   /** One way, in ms; 0 from a site to itself. */
   readonly delayMs: (from: SiteId, to: SiteId) => number;
