@@ -14,7 +14,7 @@ function notes(world: World): readonly string[] {
   return world.trace.flatMap(({ event }) => (event.kind === "note" ? [event.text] : []));
 }
 
-test("[E66] off: the client hears ok before any disk, and a crash of the primary alone loses what came since the last round", () => {
+test("[E66] off: acknowledges before flushing, so a primary crash loses the unflushed tail", () => {
   const world = createWorld(["mumbai", "pune"], { ack: "off" });
   world.advance(1000);
   const kept = world.client("mumbai", put("kept", "A"));
@@ -22,7 +22,7 @@ test("[E66] off: the client hears ok before any disk, and a crash of the primary
   const lost = world.client("mumbai", put("lost", "B"));
   expect(world.outcome(lost)?.status).toBe("ok");
   expect(world.outcome(world.client("mumbai", get("lost")))).toMatchObject({ value: "B" });
-  // Nothing is on its way to the disk or to Pune: the round has not come.
+  // Nothing is persisted or shipped before the next tick.
   expect(world.host("mumbai").writing).toEqual([]);
   expect(world.network).toEqual([]);
   world.crash("mumbai");
@@ -34,7 +34,7 @@ test("[E66] off: the client hears ok before any disk, and a crash of the primary
   expect(world.snapshot("pune").dataDigest).toBe(world.snapshot("mumbai").dataDigest);
 });
 
-test("[E66] off: a drain waits for the disk all the same, and another axis writes the tail first", () => {
+test("[E66] off: a drain still waits for the disk, and a settings change flushes the tail", () => {
   const world = createWorld(["mumbai", "pune"], { ack: "off" });
   world.advance(1000);
   world.client("mumbai", put("x", "A"));
@@ -45,7 +45,7 @@ test("[E66] off: a drain waits for the disk all the same, and another axis write
   expect(world.snapshot("pune").keys).toHaveProperty("x");
 });
 
-test("[E67] semi: one replica that has received the write is enough, long before any replica's disk", () => {
+test("[E67] semi: receipt by one replica is enough", () => {
   const world = createWorld(["mumbai", "pune", "delhi"], { ack: "semi" });
   world.advance(1000);
   world.host("pune").diskSlow = true;
@@ -60,7 +60,7 @@ test("[E67] semi: one replica that has received the write is enough, long before
   expect(world.snapshot("pune").keys).toEqual({});
 });
 
-test("[E67] semi falls back to nobody after one timeout without a word to the client, says so in the trace, and waits again (A19)", () => {
+test("[E67] semi: silently degrades to async after one timeout, traces it, and recovers (A19)", () => {
   const world = createWorld(["mumbai", "pune"], { ack: "semi" });
   world.advance(1000);
   world.cut("mumbai", "pune");
@@ -88,7 +88,7 @@ test("[E67] semi falls back to nobody after one timeout without a word to the cl
   expect(world.outcome(waiting)).toBeNull();
 });
 
-test("[E68] remote-write waits for what the standby has received, sync for its disk, remote-apply for its readers", () => {
+test("[E68] remote-write waits for receipt, sync for flush and remote-apply for apply", () => {
   const stages = { "remote-write": "received", sync: "on disk", "remote-apply": "shown" } as const;
   for (const ack of ["remote-write", "sync", "remote-apply"] as const) {
     const world = createWorld(["mumbai", "pune"], level(ack));
@@ -169,12 +169,12 @@ test("[E90] while the voters change, a write needs enough of the old ones and en
   world.restart("pune");
   const next = world.client("mumbai", put("y", "B"), "asha:2", 60_000);
   world.advance(500);
-  // Pune has it, which is enough of the recorded voters, and none of the wanted ones has.
+  // Pune satisfies the recorded set, but no wanted voter has the write.
   expect(world.snapshot("pune").keys).toHaveProperty("y");
   expect(world.outcome(next)).toBeNull();
 });
 
-test("[E91] what a received write was acknowledged for, the site that received it claims when it is asked", () => {
+test("[E91] a replica reports its received position when receipt is enough to acknowledge", () => {
   const world = createWorld(["mumbai", "pune"], level("remote-write"));
   world.advance(1000);
   world.host("pune").diskSlow = true;
@@ -186,7 +186,7 @@ test("[E91] what a received write was acknowledged for, the site that received i
   expect(world.snapshot("pune").position.lsn).toBe(0);
 });
 
-test("[E97] the guard refuses writes of a primary that has not heard from enough replicas lately", () => {
+test("[E97] the guard refuses writes without enough recently seen replicas", () => {
   const world = createWorld(["mumbai", "pune"], { guard: { replicas: 1, maxLagMs: 2000 } });
   world.advance(1000);
   const id = world.client("mumbai", put("x", "A"));
@@ -200,7 +200,7 @@ test("[E97] the guard refuses writes of a primary that has not heard from enough
   expect(world.snapshot("mumbai").cannotWrite).toBe(why);
 });
 
-test("[E97] a replica whose connection was closed is not waited for until its last word is old", () => {
+test("[E97] a disconnected replica stops counting for the guard at once", () => {
   const world = createWorld(["mumbai", "pune"], { guard: { replicas: 1, maxLagMs: 2000 } });
   world.advance(1000);
   world.input("mumbai", { type: "link", peer: world.host("pune").name, up: false });
@@ -208,7 +208,7 @@ test("[E97] a replica whose connection was closed is not waited for until its la
   expect(world.outcome(refused)).toMatchObject({ status: "fail", error: "NO_REPLICAS" });
 });
 
-test("[E98] what waits to be acknowledged is bounded: more is refused", () => {
+test("[E98] writes are refused when the unacknowledged backlog is full", () => {
   const world = createWorld(["mumbai", "pune"], level("sync"));
   world.advance(1000);
   world.host("pune").diskSlow = true;
@@ -220,7 +220,7 @@ test("[E98] what waits to be acknowledged is bounded: more is refused", () => {
   expect(world.outcome(refused)).toMatchObject({ status: "fail", error: "TOO_BUSY" });
 });
 
-test("[E99] a phantom: readers at the standby see a write whose client has only heard unknown (A20)", () => {
+test("[E99] standby readers can see a write whose outcome is unknown (A20)", () => {
   const world = createWorld(["mumbai", "pune", "delhi"], level("sync", 2));
   world.advance(1000);
   expect(world.recorded()).toEqual(["pune", "delhi"]);

@@ -16,7 +16,7 @@ test("[E60] asynchronous: the primary's disk is enough, whatever the replicas do
   expect(world.outcome(id)?.status).toBe("ok");
 });
 
-test("[E61] synchronous: the write is on the standby's disk before the client hears of it", () => {
+test("[E61] synchronous: a write is durable at the standby before it is acknowledged", () => {
   const world = createWorld(["mumbai", "pune", "delhi"], sync(1, true));
   world.advance(1000);
   expect(world.recorded()).toEqual(["pune"]);
@@ -31,7 +31,7 @@ test("[E61] synchronous: the write is on the standby's disk before the client he
   expect(world.outcome(id)?.status).toBe("ok");
 });
 
-test("[E129] no write waits for a read-only copy, which shows it all the same", () => {
+test("[E129] a read-only replica receives writes but never delays them", () => {
   const world = createWorld(["mumbai", "pune", "delhi"], {
     ...sync(1, false),
     sync: { rule: "all", count: 1, strict: false },
@@ -66,7 +66,7 @@ test("[E61] while the set changes a write waits for the old set and the new one"
   expect(world.outcome(id)?.status).toBe("ok");
 });
 
-test("[E61] a new view of the same reign acknowledges nothing early", () => {
+test("[E61] a new view in the same epoch acknowledges nothing early", () => {
   const world = createWorld(["mumbai", "pune"], sync(1, true));
   world.advance(1000);
   world.host("pune").diskSlow = true;
@@ -96,7 +96,7 @@ test("[E61] a proposal that may have been recorded counts, although its answer w
   expect(world.outcome(id)?.status).toBe("ok");
 });
 
-test("[E62] a replica joins the set only when it has caught up, and a member that is well stays", () => {
+test("[E62] a replica joins the sync set only when caught up, and healthy members stay", () => {
   const world = createWorld(["mumbai", "pune", "delhi"], sync(1, true));
   world.crash("pune");
   world.settle();
@@ -119,7 +119,7 @@ test("[E62] a replica joins the set only when it has caught up, and a member tha
   expect(world.recorded()).toEqual(["pune"]);
 });
 
-test("[E62] `count` standbys are wanted, and fewer are enough when fewer are there", () => {
+test("[E62] the sync set has `count` standbys, or fewer if fewer are available", () => {
   const world = createWorld(["mumbai", "pune", "delhi", "lagos"], sync(2, true));
   world.advance(1000);
   expect(world.recorded()).toEqual(["pune", "delhi"]);
@@ -164,7 +164,7 @@ test("[E64] not strict: without a standby the empty set is recorded first, then 
   expect(world.recorded()).toEqual(["pune"]);
 });
 
-test("[E65] a new primary acknowledges nothing before it has heard what is recorded", () => {
+test("[E65] a new primary acknowledges nothing until it learns the recorded set", () => {
   const world = createWorld(["mumbai", "pune", "delhi"], { ...sync(1, false), fencing: [] });
   world.advance(1000);
   world.change({ primary: site("pune") });
@@ -172,7 +172,7 @@ test("[E65] a new primary acknowledges nothing before it has heard what is recor
   expect(world.snapshot("pune")).toMatchObject({ role: "primary" });
   world.advance(1000);
   expect(world.recorded()).toEqual(["mumbai"]);
-  // The axis changes while writes go on: what was acknowledged alone does not count as synchronous.
+  // Change `ack` under load: asynchronous acknowledgements must not count as synchronous.
   world.change({ cluster: { ...plainCluster, ack: "async" } });
   world.settle();
   world.cut("pune", "mumbai");

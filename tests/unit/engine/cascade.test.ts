@@ -5,7 +5,7 @@ import { createWorld, type Sent, site, type World } from "./world";
 const put = (key: string, value: string): Operation => ({ f: "put", key, value });
 const get = (key: string): Operation => ({ f: "get", key });
 
-/** Mumbai heads Pune, which heads Delhi; Lagos, where it is there, follows Mumbai itself. */
+/** Mumbai → Pune → Delhi. Lagos, if present, follows Mumbai. */
 const chain = { upstream: { [site("delhi")]: site("pune") } };
 
 function started(names = ["mumbai", "pune", "delhi"], change: Parameters<typeof createWorld>[1] = {}): World {
@@ -18,7 +18,7 @@ const streams = ({ message }: Sent) => message.type === "append" || message.type
 const pathOf = ({ from, to }: Sent) => `${from}>${to}`;
 const valueAt = (world: World, name: string) => world.snapshot(name).keys.x?.value;
 
-test("[E100] a standby sends on what it has received, before it has it on disk, and its child answers it alone", () => {
+test("[E100] a standby relays entries before flushing, and its child acknowledges only to it", () => {
   const paths = new Set<string>();
   const world = createWorld(["mumbai", "pune", "delhi"], chain, {
     onDeliver: (sent) => {
@@ -49,7 +49,7 @@ test("[E101] synchronous acknowledgement reaches direct children only", () => {
   expect(world.outcome(waits), "Delhi is there, and nobody may count on it").toBeNull();
 });
 
-test("[E102] when a standby between is promoted, its children stay and follow the new history", () => {
+test("[E102] a promoted intermediate keeps its children", () => {
   const world = started(["mumbai", "pune", "delhi", "lagos"]);
   world.client("mumbai", put("x", "A"));
   world.settle();
@@ -69,7 +69,7 @@ test("[E102] when a standby between is promoted, its children stay and follow th
   expect(valueAt(world, "mumbai"), "the old primary joins at the root").toBe("B");
 });
 
-test("[E102] a promoted leaf heads the tree it was the end of", () => {
+test("[E102] a promoted leaf becomes the root", () => {
   const world = started();
   world.crash("mumbai");
   world.change({ primary: site("delhi") });
@@ -95,7 +95,7 @@ test("[E103] an orphan stays behind while it serves reads, until another upstrea
   expect(world.snapshot("delhi").epoch, "that took no new reign").toBe(1);
 });
 
-test("[E103] how far the primary has come is known further down, as far as the standby between knows it", () => {
+test("[E103] an intermediate relays the primary's last known position", () => {
   const world = started();
   world.cut("pune", "delhi");
   world.client("mumbai", put("x", "A"));
@@ -126,7 +126,7 @@ test("[E104] a child that is ahead of a new upstream waits for it, and nothing o
   expect(valueAt(world, "delhi")).toBe("D");
 });
 
-test("[E104] a tail that the surviving history does not have goes, also two steps below the primary", () => {
+test("[E104] a divergent tail is truncated two levels below the primary", () => {
   const world = started(["mumbai", "pune", "delhi", "lagos"]);
   world.client("mumbai", put("x", "A"));
   world.settle();
@@ -143,7 +143,7 @@ test("[E104] a tail that the surviving history does not have goes, also two step
   }
 });
 
-test("[E105] a standby whose own log is in doubt sends nothing on", () => {
+test("[E105] a standby relays nothing until its log is verified", () => {
   const world = started(["mumbai", "pune", "delhi"]);
   world.crash("mumbai");
   world.restart("mumbai");

@@ -25,7 +25,7 @@ const outcome = ({ ops }: Report, id: string) => {
   return [op?.status, op?.error ?? op?.value];
 };
 
-test("[M70] of two sites that write one key at once the first in the order wins; two keys do not conflict", () => {
+test("[M70] the first of two concurrent writes to a key wins; different keys do not conflict", () => {
   const { report } = run({
     durationMs: 6000,
     timeline: [
@@ -38,12 +38,12 @@ test("[M70] of two sites that write one key at once the first in the order wins;
   expect(outcome(report, "a:1")).toEqual(["ok", null]);
   expect(outcome(report, "b:1")).toEqual(["fail", "CERTIFICATION_FAILED"]);
   expect(outcome(report, "c:1")).toEqual(["ok", null]);
-  // Tried again upon what has come meanwhile, it is certified.
+  // The retry is based on the newer version and passes certification.
   expect(outcome(report, "b:2")).toEqual(["ok", null]);
   expect(report.ledger).toMatchObject({ silentlyLost: 0, erased: 0, unaccounted: 0, merged: 0 });
 });
 
-test("[M70] an increment that meets another is tried again by its site: none of a hundred is refused", () => {
+test("[M70] conflicting increments are retried, so none of 100 is refused", () => {
   const add = (site: string, n: number) =>
     ({ atMs: 3000 + n, do: "op", session: `${site}-${n}`, site, op: { f: "increment", key: "n" } }) as const;
   const timeline = Array.from({ length: 50 }, (_, n) => [add("mumbai", n), add("lima", n)]).flat();
@@ -59,7 +59,7 @@ test("[M71] two writes of one site to one key wait for each other instead of con
   expect(Object.values(report.final).map(({ keys }) => keys.x)).toEqual(["B3", "B3", "B3"]);
 });
 
-test("[M72] a write is acknowledged when its own site shows it; another one may still show the old value", () => {
+test("[M72] a write is acknowledged once applied locally; other sites may still be stale", () => {
   const timeline = [
     put(3000, "b", "virginia", "new"),
     ...[3202, 3203].map((atMs) => get(atMs, "b", "virginia")),
@@ -72,7 +72,7 @@ test("[M72] a write is acknowledged when its own site shows it; another one may 
   expect(written?.servedBy).toBe("virginia");
 });
 
-test("[M75] without checkQuorum it refuses nobody: a write waits for the majority, and readers see what is there", () => {
+test("[M75] without checkQuorum a minority queues writes and serves reads", () => {
   const plan = planOf({
     ...{ name: "a group that waits", sites, durationMs: 16_000, timeoutMs: 10_000 },
     cluster: { mode: "active-active", merge: "certify", raft: { checkQuorum: false } },
@@ -92,7 +92,7 @@ test("[M75] without checkQuorum it refuses nobody: a write waits for the majorit
   expect(waited?.retMs).toBeGreaterThan(11_000);
 });
 
-test("[M73] a site that hears no majority serves nobody, and takes its place again after the heal", () => {
+test("[M73] a minority site refuses requests and rejoins after the heal", () => {
   const { report } = run({
     durationMs: 16_000,
     timeline: [
@@ -111,7 +111,7 @@ test("[M73] a site that hears no majority serves nobody, and takes its place aga
   expect(outcome(report, "d:1")).toEqual(["ok", "majority"]);
 });
 
-test("[M73] while the sites settle who is left, writes wait and are committed late; nobody is refused", () => {
+test("[M73] writes wait during a membership change and commit afterwards", () => {
   const { report } = run({
     durationMs: 14_000,
     timeline: [{ atMs: 3000, do: "crash", site: "mumbai" }, put(6500, "b", "virginia", "held")],
@@ -121,7 +121,7 @@ test("[M73] while the sites settle who is left, writes wait and are committed la
   expect(held).toMatchObject({ status: "ok", servedBy: "virginia" });
 });
 
-test("[M73] a site that stood still was expelled, and serves nobody for two timeouts after it resumed", () => {
+test("[M73] a paused site is expelled for two timeouts after resuming", () => {
   const { report } = run({
     durationMs: 20_000,
     timeline: [
@@ -132,7 +132,7 @@ test("[M73] a site that stood still was expelled, and serves nobody for two time
   expect(report.ops.map(({ status }) => status)).toEqual(["fail", "fail", "ok"]);
 });
 
-test("[M74] every site of the component is a primary; data goes over from and to the other modes", () => {
+test("[M74] every site in the component is a primary, and data survives mode changes", () => {
   const { report, events } = run({
     durationMs: 20_000,
     timeline: [

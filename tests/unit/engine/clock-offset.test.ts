@@ -19,7 +19,7 @@ function run(maxOffsetMs: number | null, timeline: NonNullable<ScenarioInput["ti
   return runPlan(plan.value);
 }
 
-test("[M64] a write from the future is held back until the clock here has come near, and then all agree", () => {
+test("[M64] a future-dated write is deferred until the local clock is close, then sites converge", () => {
   const timeline = [put(150, "us", "virginia", "US"), get(1000, "a", "mumbai"), get(3500, "a", "mumbai")];
   const { report, events } = run(500, timeline);
   expect(report.ops.map(({ value }) => value)).toEqual([null, null, "US"]);
@@ -31,7 +31,7 @@ test("[M64] a write from the future is held back until the clock here has come n
   expect(notes.find((text) => text.startsWith("Holds us:1 back"))).toContain("at most 0.5 s are allowed");
 });
 
-test("[M64] a site that the others call too fast refuses its writes, and takes them again with a right clock", () => {
+test("[M64] a site with a fast clock refuses writes until it is corrected", () => {
   const { report } = run(500, [
     put(5000, "us", "virginia", "refused"),
     put(5000, "india", "mumbai", "fine"),
@@ -46,7 +46,7 @@ test("[M64] a site that the others call too fast refuses its writes, and takes t
   expect(report.final.lima?.keys.x).toBe("again");
 });
 
-test("[M64] without a limit the fast clock wins, and draws the others after it", () => {
+test("[M64] without a limit the fast clock wins and advances the other clocks", () => {
   const { report } = run(null, [put(5000, "us", "virginia", "US"), put(5010, "india", "mumbai", "India")]);
   expect(report.ops.map(({ status }) => status)).toEqual(["ok", "ok"]);
   expect(report.final.lima?.keys.x).toBe("US");

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { consensus, isolate, primaries, put, raft, reasons, three } from "./consensus-pod";
 
-test("[E110] the first member asks at once, and leads with the votes of a majority", () => {
+test("[E110] the first member campaigns at once and wins with a majority", () => {
   const world = consensus(three);
   expect(primaries(world).map(({ name }) => name)).toEqual(["mumbai"]);
   expect(world.snapshot("mumbai").epoch).toBe(2);
@@ -10,7 +10,7 @@ test("[E110] the first member asks at once, and leads with the votes of a majori
   expect(world.snapshot("mumbai").epoch, "a healthy reign lasts").toBe(2);
 });
 
-test("[E110] after a crash a majority elects another one, not before T and not after a few rounds", () => {
+test("[E110] after a crash a new leader is elected after T and within a few rounds", () => {
   const world = consensus(three);
   world.crash("mumbai");
   world.advance(2900);
@@ -19,7 +19,7 @@ test("[E110] after a crash a majority elects another one, not before T and not a
   expect(primaries(world)).toHaveLength(1);
 });
 
-test("[E111] a vote is on the disk before anybody hears of it, and there is one an epoch", () => {
+test("[E111] a site votes once per term and persists the vote before replying", () => {
   const world = consensus(three, raft({ checkQuorum: false }));
   world.host("pune").diskSlow = true;
   const ask = (from: string, epoch: number) =>
@@ -71,7 +71,7 @@ test("[E112] a site that was cut off comes back without having raised the epoch"
   expect(world.snapshot("delhi")).toMatchObject({ role: "replica", epoch: 2 });
 });
 
-test("[E112] without preVote it deposes a healthy primary at heal", () => {
+test("[E112] without preVote a rejoining site deposes a healthy leader", () => {
   const world = consensus(three, raft({ preVote: false }));
   isolate(world, "delhi");
   world.advance(20_000);
@@ -86,7 +86,7 @@ test("[E112] without preVote it deposes a healthy primary at heal", () => {
   expect(world.snapshot("mumbai").epoch).toBeGreaterThanOrEqual(inflated);
 });
 
-test("[E113] a primary that no majority answers steps down within T; without checkQuorum it never does", () => {
+test("[E113] an isolated leader steps down within T, but only with checkQuorum", () => {
   for (const checkQuorum of [true, false]) {
     const world = consensus(three, raft({ checkQuorum }));
     world.advance(1000);
@@ -99,7 +99,7 @@ test("[E113] a primary that no majority answers steps down within T; without che
   }
 });
 
-test("[E113] who hears a primary, or has just restarted, takes no note of a newer epoch", () => {
+test("[E113] a site with recent leader contact or a recent restart ignores newer terms", () => {
   const world = consensus(three);
   const ask = () => {
     world.input("pune", {
@@ -121,7 +121,7 @@ test("[E113] who hears a primary, or has just restarted, takes no note of a newe
   expect(world.snapshot("pune").epoch).toBe(9);
 });
 
-test("[E123] three sites that all restart have forgotten nothing", () => {
+test("[E123] state survives a restart of all three sites", () => {
   const world = consensus(three);
   world.client("mumbai", put("x", "A"));
   world.settle();
@@ -133,7 +133,7 @@ test("[E123] three sites that all restart have forgotten nothing", () => {
   for (const name of three) expect(world.snapshot(name).keys.x?.value).toBe("A");
 });
 
-test("[E123] a lost disk has lost its vote: one epoch, two primaries", () => {
+test("[E123] a vote lost with its disk allows two leaders in one term", () => {
   const world = consensus(three, { detector: { kind: "fixed", heartbeatMs: 1000, timeoutMs: 3000 } });
   // Delhi wins epoch 3 with Pune's vote; Pune loses its disk and votes again, for Mumbai.
   const vote = (to: string, from: string, epoch: number) =>
@@ -150,7 +150,7 @@ test("[E123] a lost disk has lost its vote: one epoch, two primaries", () => {
   world.crash("pune", "lost");
   world.restart("pune");
   world.network.length = 0;
-  // It copies its data anew, from a site that has not heard of epoch 3 either.
+  // It resyncs from a site that does not know of epoch 3 either.
   world.advance(3);
   world.freeze(3000);
   world.network.length = 0;

@@ -8,7 +8,7 @@ const learning = ["lagos", "lima"];
 const everybody = [...voting, ...learning];
 const withLearners: Partial<Cluster> = { raft: { ...plainOf.consensus.raft, voters: 3 } };
 
-test("[E126] learners on fast disks acknowledge nothing: two of the three voters do", () => {
+test("[E126] a commit needs two of three voters, however fast the learners are", () => {
   const world = consensus(everybody, withLearners);
   for (const name of ["pune", "delhi"]) world.host(name).diskSlow = true;
   const write = world.client("mumbai", put("x", "A"));
@@ -31,7 +31,7 @@ test("[E126] a learner has the whole log, serves what its read level allows, and
   expect(world.snapshot("lima").dataDigest).toBe(world.snapshot("mumbai").dataDigest);
 });
 
-test("[E126] a leader among learners is no majority: the other voters elect one, and learners never stand", () => {
+test("[E126] a leader left with only learners is replaced, and learners never campaign", () => {
   const world = consensus(everybody, withLearners);
   for (const here of ["mumbai", ...learning]) for (const there of ["pune", "delhi"]) world.cut(here, there);
   const write = world.client("mumbai", put("x", "A"), undefined, 60_000);

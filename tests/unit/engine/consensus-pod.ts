@@ -6,7 +6,7 @@ export const three = ["mumbai", "pune", "delhi"];
 export const put = (key: string, value: string) => ({ f: "put", key, value }) as const;
 export const get = (key: string) => ({ f: "get", key }) as const;
 
-/** A consensus cluster at work: Mumbai leads. */
+/** A running Raft cluster led by Mumbai. */
 export function consensus(names: readonly string[], axes: Partial<Cluster> = {}, watch: Watch = {}): World {
   const world = createWorld(names, { ...plainOf.consensus, ...axes }, watch);
   world.settle();

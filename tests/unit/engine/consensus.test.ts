@@ -4,7 +4,7 @@ import { plainOf } from "@/lib/scenario/cluster";
 import { consensus, get, isolate, primaries, put, raft, three } from "./consensus-pod";
 import { createWorld, type Sent } from "./world";
 
-test("[E114] what the majority never had is cut, listed with the reason, and was never acknowledged", () => {
+test("[E114] uncommitted entries are truncated, listed with a reason and never acknowledged", () => {
   const world = consensus(three, raft({ checkQuorum: false }));
   isolate(world, "mumbai");
   const lost = world.client("mumbai", put("x", "lost"), "c:100", 60_000);
@@ -20,7 +20,7 @@ test("[E114] what the majority never had is cut, listed with the reason, and was
   expect(world.outcome(lost)).toMatchObject({ status: "unknown", error: "FENCED" });
 });
 
-test("[E115] a write is acknowledged by two disks of three, whosever they are", () => {
+test("[E115] a write is acknowledged once durable on any two of three sites", () => {
   const world = consensus(three);
   world.host("pune").diskSlow = true;
   world.host("delhi").diskSlow = true;
@@ -38,11 +38,11 @@ test("[E115] a write is acknowledged by two disks of three, whosever they are", 
   expect(world.outcome(second)?.status, "two, the primary's not among them").toBe("ok");
 });
 
-test("[E115] an entry of an earlier epoch is committed only beneath one of the present epoch", () => {
+test("[E115] an earlier term's entry commits only with one from the current term", () => {
   const sent: Sent[] = [];
   const world = consensus(three, {}, { onDeliver: (one) => sent.push(one) });
   world.advance(1000);
-  // Pune alone gets the write, and Mumbai dies before it hears so.
+  // Only Pune gets the write, and Mumbai crashes before the reply.
   world.cut("mumbai", "delhi");
   world.client("mumbai", put("x", "A"), "c:1");
   while (world.snapshot("pune").seen.mumbai === undefined) world.deliver();
@@ -89,7 +89,7 @@ test("[E115] an older entry on a majority of disks is not committed by that alon
   expect(world.snapshot("pune").keys.x?.value).toBe("A");
 });
 
-test("[E116] a read waits for a round of a majority; a primary that is cut off answers none", () => {
+test("[E116] ReadIndex needs a majority, so an isolated leader serves no reads", () => {
   const world = consensus(three);
   world.client("mumbai", put("x", "A"));
   world.settle();
@@ -107,7 +107,7 @@ test("[E116] a read waits for a round of a majority; a primary that is cut off a
   expect(world.outcome(refused)).toMatchObject({ status: "fail", error: "FENCED" });
 });
 
-test("[E117] a lease read is answered at once, and is stale where the page slept through its end", () => {
+test("[E117] a lease read is immediate, and stale if the page slept past expiry", () => {
   const world = consensus(three, raft({ reads: "lease" }));
   world.client("mumbai", put("x", "old"));
   world.settle();
@@ -126,7 +126,7 @@ test("[E117] a lease read is answered at once, and is stale where the page slept
   expect(world.outcome(world.client("mumbai", get("x")))).toBeNull();
 });
 
-test("[E118] replicas pass writes and reads on, serve stale reads where they may, hold them without a primary", () => {
+test("[E118] followers forward requests, serve stale reads if allowed, and queue without a leader", () => {
   const world = consensus(three);
   const write = world.client("pune", put("x", "A"));
   world.settle();
@@ -156,7 +156,7 @@ test("[E118] replicas pass writes and reads on, serve stale reads where they may
   expect(local.outcome(local.client("delhi", get("x")))).toMatchObject({ status: "ok", servedBy: "delhi" });
 });
 
-test("[E118] a session reads here what it has seen, and at the leader what this site does not show yet", () => {
+test("[E118] a token read is local if the follower has caught up, and forwarded otherwise", () => {
   const world = consensus(three, { readFrom: "token" });
   world.client("mumbai", put("x", "A"), "ann:1");
   world.settle();
@@ -170,7 +170,7 @@ test("[E118] a session reads here what it has seen, and at the leader what this 
   expect(world.outcome(there ?? "")).toMatchObject({ value: "A", servedBy: "mumbai" });
 });
 
-test("[E127] who hears no leader serves nobody, readers neither; without the axis it shows what it has", () => {
+test("[E127] a leaderless site refuses reads only with closeAlone", () => {
   for (const closeAlone of [true, false]) {
     const world = consensus(three, { readFrom: "local", raft: { ...raft({}).raft, closeAlone } });
     isolate(world, "delhi");
@@ -182,7 +182,7 @@ test("[E127] who hears no leader serves nobody, readers neither; without the axi
   }
 });
 
-test("[E118] a request forwarded to who is not primary any more is asked of the next one", () => {
+test("[E118] a request forwarded to a deposed leader is retried at the next", () => {
   const world = consensus(three);
   world.advance(1000);
   world.crash("mumbai");
@@ -193,7 +193,7 @@ test("[E118] a request forwarded to who is not primary any more is asked of the 
   expect(world.snapshot(primary?.name ?? "").keys.x).toMatchObject({ value: "A", version: "c:7" });
 });
 
-test("[E119] a replica that was away for too long gets a copy, and the log stays bounded", () => {
+test("[E119] a long-absent follower gets a snapshot, and the log stays bounded", () => {
   const world = consensus(three);
   isolate(world, "delhi");
   for (let n = 0; n < limits.logEntries * 1.2; n += 1) {
@@ -211,7 +211,7 @@ test("[E119] a replica that was away for too long gets a copy, and the log stays
   expect(world.snapshot("delhi").dataDigest, "[E123]").toBe(world.snapshot("mumbai").dataDigest);
 });
 
-test("[E120] a repeat is answered from the log, also by the next primary", () => {
+test("[E120] a retry is answered from the log, including by the next leader", () => {
   const world = consensus(three);
   const increment = { f: "increment", key: "n", by: 1 } as const;
   world.client("mumbai", increment, "c:1");
@@ -227,7 +227,7 @@ test("[E120] a repeat is answered from the log, also by the next primary", () =>
   expect(world.snapshot(next?.name ?? "").keys.n?.value).toBe(1);
 });
 
-test("[E121] a write without a majority is open until its deadline and then unknown; the reason is counted", () => {
+test("[E121] a minority write is unknown at its deadline, and the reason gives the site count", () => {
   const world = consensus(three);
   world.advance(1000);
   isolate(world, "mumbai");
@@ -245,7 +245,7 @@ test("[E121] a write that the next primary commits is acknowledged after all", (
   world.advance(1000);
   world.cut("mumbai", "delhi");
   const write = world.client("mumbai", put("x", "A"), "c:1", 60_000);
-  // It reaches Pune, and then Mumbai hears nobody for a while.
+  // The write reaches Pune, then Mumbai is isolated for a while.
   while (world.snapshot("pune").seen.mumbai === undefined) world.deliver();
   isolate(world, "mumbai");
   world.advance(9000);
@@ -267,7 +267,7 @@ test("[E122] one site is its own majority", () => {
   expect(world.snapshot("mumbai")).toMatchObject({ role: "primary", epoch: 3, keys: { x: { value: "A" } } });
 });
 
-test("[E124] data goes into consensus and out of it with a new generation, and epochs do not go back", () => {
+test("[E124] entering and leaving consensus keeps the data, in new generations with rising epochs", () => {
   const world = createWorld(three, plainOf["active-passive"]);
   world.advance(1500);
   world.client("mumbai", put("x", "A"));

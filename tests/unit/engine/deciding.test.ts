@@ -13,7 +13,7 @@ const leader = (epoch: number, primary: string | null) => ({
   reason: "",
 });
 
-test("[E141] the higher epoch wins everywhere; of two primaries of one epoch it is the first in the list", () => {
+test("[E141] the higher epoch wins, and ties go by member order", () => {
   expect(outranks(leader(3, "frankfurt"), leader(2, "mumbai"), members)).toBe(true);
   expect(outranks(leader(2, "mumbai"), leader(3, "frankfurt"), members)).toBe(false);
   expect(outranks(leader(2, "mumbai"), leader(2, "frankfurt"), members)).toBe(true);
@@ -31,7 +31,7 @@ test("[E138] a leader needs more than half of all monitors, and at least the quo
   expect(needed(5, 1, false)).toBe(1);
 });
 
-test("[E147] priorities fall in the order of the sites, and none is the 0 that is no primary's", () => {
+test("[E147] priorities descend in member order and never reach the reserved 0", () => {
   const twelve = Array.from({ length: 12 }, (_, i) => site(`site-${"abcdefghijkl"[i]}`));
   const priorities = twelve.map((name) => priorityOf(twelve, name));
   expect(priorities.slice(0, 3)).toEqual([150, 100, 90]);
@@ -48,7 +48,7 @@ test("[E153] a suspicion ends sooner the more members share it, as in memberlist
   expect(tenths).toEqual([120, 70, 40, 40]);
 });
 
-test("[E154] hearsay converges: whoever has heard the same rows, in whatever order, believes the same", () => {
+test("[E154] membership gossip converges regardless of order", () => {
   const row = fc.record({
     site: fc.constant(site("pune")),
     incarnation: fc.nat(2),

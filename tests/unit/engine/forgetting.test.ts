@@ -27,8 +27,8 @@ function deletedWithout(pod: Pod): void {
   pod.advance(100);
 }
 
-describe("a deletion that everybody must have seen", () => {
-  test("[M80] a site that is away holds it back, hears of it when it returns, and then it is forgotten everywhere", () => {
+describe("purging tombstones by causal stability", () => {
+  test("[M80] an absent site blocks the purge until it returns and receives the deletion", () => {
     const pod = podWith("stable");
     deletedWithout(pod);
     pod.advance(60_000);
@@ -42,7 +42,7 @@ describe("a deletion that everybody must have seen", () => {
     }
   });
 
-  test("[M80] so does a clock that is behind: what it stamps might still lose to the deletion", () => {
+  test("[M80] a slow clock blocks the purge, since its writes could still lose to the deletion", () => {
     const pod = podWith("stable");
     pod.skew("pune", -10_000);
     pod.op("delhi", put("x", "old"));
@@ -53,7 +53,7 @@ describe("a deletion that everybody must have seen", () => {
     expect(remembered(pod)).toEqual([0, 0, 0]);
   });
 
-  test("[M80] a restarted site has forgotten what it had forgotten", () => {
+  test("[M80] a purge survives a restart", () => {
     const pod = podWith("stable");
     pod.op("delhi", put("x", "old"));
     pod.op("delhi", remove("x"));
@@ -66,7 +66,7 @@ describe("a deletion that everybody must have seen", () => {
     expect(remembered(pod)).toEqual([0, 0, 0]);
   });
 
-  test("[M81] a clock that is put back while its site is down stamps no write below a forgotten deletion", () => {
+  test("[M81] a clock set back during downtime stamps no write below a purged tombstone", () => {
     const pod = podWith("stable");
     pod.op("delhi", put("x", "old"));
     pod.op("delhi", remove("x"));
@@ -85,7 +85,7 @@ describe("a deletion that everybody must have seen", () => {
     expect(stampOf(anew)).toBeGreaterThan(stampOf(deletion));
   });
 
-  test("[M82] a key written anew beats its deletion at a site that has not forgotten it, however often it had been edited", () => {
+  test("[M82] a recreated key beats an unpurged tombstone, however often it had been edited", () => {
     const pod = podWith("stable", { lww: { order: "couchbase", unit: "key", maxOffsetMs: null } });
     for (let n = 0; n < 5; n += 1) pod.op("delhi", put("x", `${n}`));
     pod.op("delhi", remove("x"));
@@ -93,14 +93,14 @@ describe("a deletion that everybody must have seen", () => {
       expect(ms).toBeLessThan(10_000);
       pod.advance(10);
     }
-    // Somebody has forgotten it; the others are cut off before they do.
+    // One site has purged it; partition the others before they do.
     const first = three.find((id) => pod.snapshot(id).tombstones === 0) ?? "none";
     pod.op(first, put("x", "anew"));
     pod.advance(10);
     expect(shown(pod, "x")).toEqual(["anew", "anew", "anew"]);
   });
 
-  test("[M83] a site without its disk serves nobody before it knows what the others know", () => {
+  test("[M83] a site that lost its disk refuses requests until it has caught up", () => {
     const pod = podWith("stable");
     pod.op("delhi", put("x", "old"));
     pod.op("delhi", remove("x"));
@@ -121,7 +121,7 @@ describe("a deletion that everybody must have seen", () => {
     expect(shown(pod, "x")).toEqual(["late", "late", "late"]);
   });
 
-  test("[M83] where all have lost their disks there is nobody to learn from", () => {
+  test("[M83] no catch-up is needed if every site lost its disk", () => {
     const pod = podWith("stable");
     pod.op("delhi", put("x", "old"));
     pod.advance(100);
@@ -134,7 +134,7 @@ describe("a deletion that everybody must have seen", () => {
     expect(shown(pod, "x")).toEqual(["new", "new", "new"]);
   });
 
-  test("[M86] keep: nothing is forgotten", () => {
+  test("[M86] keep: tombstones are never purged", () => {
     const pod = podWith("keep");
     pod.op("delhi", remove("x"));
     pod.advance(60_000);
@@ -142,7 +142,7 @@ describe("a deletion that everybody must have seen", () => {
   });
 
   test.each(mergeRules)(
-    "[M86] under %s a pod without values holds nothing, and what is written anew is shown",
+    "[M86] under %s deleting every key leaves no state, and recreated keys are visible",
     (merge) => {
       const pod = podWith("stable", { merge });
       const writes: readonly Operation[] = [
@@ -170,7 +170,7 @@ describe("a deletion that everybody must have seen", () => {
     },
   );
 
-  test("[M87] a round forgets so many keys and no more, and the snapshot says how many are left", () => {
+  test("[M87] purges per round are bounded, and the snapshot counts the remaining tombstones", () => {
     const pod = podWith("stable");
     for (let n = 0; n < 300; n += 1) pod.op("delhi", remove(`k${n}`));
     const counts = new Set<number | undefined>();
@@ -183,8 +183,8 @@ describe("a deletion that everybody must have seen", () => {
   });
 });
 
-describe("a deletion that is forgotten after a time", () => {
-  test("[M85] a site that is back in time hears of it", () => {
+describe("purging tombstones by age", () => {
+  test("[M85] a site that returns within the grace period receives the deletion", () => {
     const pod = podWith(5000);
     deletedWithout(pod);
     pod.advance(4000);
@@ -194,7 +194,7 @@ describe("a deletion that is forgotten after a time", () => {
     expect(remembered(pod)).toEqual([0, 0, 0]);
   });
 
-  test("[M85] one that was away for longer brings the value back, everywhere, and a sentence says so", () => {
+  test("[M85] a site that returns later resurrects the value everywhere, with a note", () => {
     const pod = podWith(5000);
     deletedWithout(pod);
     pod.advance(7000);
@@ -208,7 +208,7 @@ describe("a deletion that is forgotten after a time", () => {
     );
   });
 
-  test("[M85] a site that restarts keeps what came back", () => {
+  test("[M85] a resurrected value survives a restart", () => {
     const pod = podWith(5000);
     deletedWithout(pod);
     pod.advance(7000);
@@ -221,7 +221,7 @@ describe("a deletion that is forgotten after a time", () => {
   });
 });
 
-test("[M45] whoever is away holds up what a merge function needs of the past, and each site says who", async () => {
+test("[M45] an absent site blocks purging of merge ancestors, and each site names it", async () => {
   const code = "function merge(a, b, before) { return a + b - before; }";
   const app = { rules: [{ key: "likes", rule: "code" as const, code }] };
   await openForRules(app.rules);

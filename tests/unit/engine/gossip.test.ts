@@ -5,7 +5,7 @@ import { manyWritersPod } from "./many-writers-pod";
 const put = (key: string, value: string | number): Operation => ({ f: "put", key, value });
 const forty = Array.from({ length: 40 }, (_, n) => `site-${n}`);
 
-test("[M26] in a large pod a round tells four, and after a cut each missing write is sent to each site once", () => {
+test("[M26] a large pod gossips to four peers per round and sends each missing write once per site", () => {
   const pod = manyWritersPod(forty);
   pod.advance(100);
   const before = pod.sent.length;
@@ -23,7 +23,7 @@ test("[M26] in a large pod a round tells four, and after a cut each missing writ
   expect(sentOn).toHaveLength(40 * 20);
 });
 
-test("[M26] a large pod comes to hold the same where datagrams are lost, a site crashes and one loses its disk", () => {
+test("[M26] a large pod converges despite packet loss, a crash and a lost disk", () => {
   const sites = forty.slice(0, 16);
   const pod = manyWritersPod(sites);
   pod.weather({ lossPct: 30, duplicatePct: 10, reorder: true });

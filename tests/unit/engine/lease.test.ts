@@ -4,7 +4,7 @@ import { createWorld, site } from "./world";
 
 const put = (key: string, value: string): Operation => ({ f: "put", key, value });
 
-test("[E20] a named primary is a candidate until the coordinator grants a heartbeat of this reign", () => {
+test("[E20] a named primary is a candidate until its first grant in the epoch", () => {
   const world = createWorld(["mumbai", "pune"]);
   expect(world.snapshot("mumbai").role).toBe("candidate");
   expect(world.outcome(world.client("mumbai", put("x", "A")))).toMatchObject({
@@ -18,7 +18,7 @@ test("[E20] a named primary is a candidate until the coordinator grants a heartb
   ).toEqual(expect.arrayContaining(["candidate", "primary"]));
 });
 
-test("[E20] a grant to a heartbeat of an earlier reign is void", () => {
+test("[E20] a grant for an earlier epoch is void", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   world.input("mumbai", { type: "timer", id: "heartbeat" });
@@ -33,7 +33,7 @@ test("[E20] a grant to a heartbeat of an earlier reign is void", () => {
   expect(world.snapshot("mumbai")).toMatchObject({ role: "candidate", epoch: 3 });
 });
 
-test("[E20] an answer to a heartbeat of an earlier life grants nothing", () => {
+test("[E20] a grant for an earlier incarnation is void", () => {
   const world = createWorld(["mumbai", "pune"]);
   const late = world.coordination[0]?.message;
   expect(late).toMatchObject({ type: "beat-reply", beat: 1, granted: true });
@@ -100,7 +100,7 @@ test("[E23] without `lease-request` in fencing an isolated primary goes on", () 
   expect(world.outcome(id)?.status).toBe("ok");
 });
 
-test("[E24] a claim of a newer epoch fences at once; the coordinator's word decides", () => {
+test("[E24] a claim of a newer epoch fences the primary until the coordinator decides", () => {
   const world = createWorld(["mumbai", "pune"], { fencing: ["epoch"] });
   world.settle();
   world.input("mumbai", { type: "message", from: site("pune"), message: { type: "stale", epoch: 99 } });
@@ -112,7 +112,7 @@ test("[E24] a claim of a newer epoch fences at once; the coordinator's word deci
   world.settle();
   expect(world.snapshot("mumbai")).toMatchObject({ role: "primary", epoch: 1 });
 
-  // The claim is true: Pune reigns, and Mumbai, cut off from the coordinator, stops at the first hint.
+  // The claim is true: Pune is primary. Mumbai cannot reach the coordinator but still stops.
   world.cut("mumbai", "coordinator");
   world.change({ primary: site("pune") });
   world.advance(3000);
@@ -120,7 +120,7 @@ test("[E24] a claim of a newer epoch fences at once; the coordinator's word deci
   expect(world.snapshot("pune").role).toBe("primary");
 });
 
-test("[E25] a view that ends the reign leaves what was not acknowledged unknown", () => {
+test("[E25] demotion makes unacknowledged writes unknown", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   world.cut("mumbai", "pune");
@@ -133,7 +133,7 @@ test("[E25] a view that ends the reign leaves what was not acknowledged unknown"
   expect(world.outcome(refusedLater)).toMatchObject({ status: "fail", error: "FENCED" });
 });
 
-test("[E26] leaving answers what is open, gives the lease back and ends everything", () => {
+test("[E26] leaving completes open requests, releases the lease and stops the engine", () => {
   const released: unknown[] = [];
   const world = createWorld(
     ["mumbai", "pune"],

@@ -62,7 +62,7 @@ test("[E31] every operation works on a key of its type, and is refused on any ot
   expect(run({ f: "get", key: "t" })).toBeNull();
 });
 
-test("[E31] keys, values and the number of keys have limits, half of a character is no text, and a refusal changes nothing", () => {
+test("[E31] size limits, the key limit and lone surrogates cause refusals that change nothing", () => {
   const world = createWorld(["mumbai"]);
   world.settle();
   const refusal = (op: Operation) => world.outcome(world.client("mumbai", op)) ?? "none yet";
@@ -86,7 +86,7 @@ test("[E31] keys, values and the number of keys have limits, half of a character
   expect(Object.keys(before.keys)).toHaveLength(limits.keysPerSite);
 });
 
-test("[E32] readers, and refusals that tell what they read, wait for the acknowledgement", () => {
+test("[E32] reads and state-dependent refusals reveal only acknowledged writes", () => {
   const world = createWorld(["mumbai", "pune"], { readFrom: "primary" });
   world.settle();
   world.host("mumbai").diskSlow = true;
@@ -121,7 +121,7 @@ test("[E33] a repeated id is answered from the log: an increment retried counts 
   expect(world.snapshot("pune")).toMatchObject({ keys: { n: { value: 1 } }, position: { epoch: 1, lsn: 1 } });
 });
 
-test("[E34] a read names the write it saw, also where that was a deletion", () => {
+test("[E34] a read names the write or deletion it saw", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   const seen = () => world.outcome(world.client("pune", { f: "get", key: "x" }));
@@ -155,7 +155,7 @@ test("[E35] a write's shadow covers what its site had seen, and a number is neve
   expect(shadows).toEqual([{ mumbai: 1 }, { mumbai: 2 }, { mumbai: 1, pune: 1 }, { mumbai: 3, pune: 1 }]);
 });
 
-test("a log refuses an entry that leaves a gap, or goes back in epochs, whoever appends it", () => {
+test("a log rejects gaps and decreasing epochs", () => {
   const holder = createSite({ site: site("mumbai"), index: 0, seed: 1, incarnation: 1 });
   const log = createLog(() => null);
   appendEntry(holder, log, { epoch: 2, lsn: 1 });

@@ -31,11 +31,11 @@ type Host = {
   up: boolean;
 };
 
-/** What may happen to a datagram on its way; `stream` letters are only ever cut. */
+/** Datagram faults. Only partitions affect the `stream` lane. */
 export type Weather = { readonly lossPct: number; readonly duplicatePct: number; readonly reorder: boolean };
 const fair: Weather = { lossPct: 0, duplicatePct: 0, reorder: false };
 
-/** Several engines in active-active, a network and disks in the hands of the test, and no real time. */
+/** An active-active pod with a simulated network, disks and time. */
 export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> = {}, seed = 1) {
   const ids = names as readonly SiteId[];
   const random = randomStream(seed, "weather");
@@ -200,7 +200,7 @@ export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> 
       const at = host(id);
       start(id as SiteId, at.incarnation + 1, disk === "kept" ? at.disk : []);
     },
-    /** The coordinator announces other axes; a `generation` above the present one empties or seeds the sites. */
+    /** Publishes new settings. A higher `generation` empties or reseeds the sites. */
     configure(change: Partial<Cluster>, generation = view.generation, seedSite: string | null = view.seed) {
       view = viewOf(view.number + 1, { ...view.cluster, ...change }, generation, seedSite as SiteId | null);
       for (const id of ids) feed(id, { type: "coordination", message: { type: "view", view } });

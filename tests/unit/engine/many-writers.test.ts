@@ -13,7 +13,7 @@ const three = ["mumbai", "pune", "delhi"] as const;
 const put = (key: string, value: string | number): Operation => ({ f: "put", key, value });
 const increment: Operation = { f: "increment", key: "n", by: 1 };
 
-test("[M13] every site takes writes and answers from its own data; the others hear at once", () => {
+test("[M13] every site serves requests locally and broadcasts its writes at once", () => {
   const pod = manyWritersPod(three);
   const ids = three.map((site) => pod.op(site, put(site, site)));
   for (const id of ids) expect(pod.outcomes.get(id)).toMatchObject({ status: "ok", version: id });
@@ -32,7 +32,7 @@ test("[M13] every site takes writes and answers from its own data; the others he
   });
 });
 
-test("[M13] nothing is answered, sent or shown to a reader before this site's disk has it", () => {
+test("[M13] a write is not acknowledged, sent or visible until it is durable", () => {
   const pod = manyWritersPod(three);
   pod.slowDisk(true);
   const before = pod.sent.length;
@@ -52,7 +52,7 @@ test("[M13] nothing is answered, sent or shown to a reader before this site's di
   ]);
 });
 
-test("[M13] what the journal commits in one go leaves in one message, large writes by the stream", () => {
+test("[M13] a group commit is sent as one message, and large writes use the stream lane", () => {
   const pod = manyWritersPod(["mumbai", "pune"]);
   pod.slowDisk(true);
   const before = pod.sent.length;
@@ -65,7 +65,7 @@ test("[M13] what the journal commits in one go leaves in one message, large writ
   for (const text of ["a".repeat(16_000), "b".repeat(8_000)]) {
     pod.op("mumbai", { f: "insert", key: text.slice(0, 1), at: 0, text });
   }
-  // Letters of three bytes count as three.
+  // Size is measured in bytes, not characters.
   pod.slowDisk(true);
   for (let n = 0; n < 3; n += 1)
     pod.op("mumbai", { f: "insert", key: `hi${n}`, at: 0, text: "क".repeat(3000) });
@@ -101,7 +101,7 @@ test("[M14] writes on both sides of a partition: the heal shows what LWW lost an
   }
 });
 
-test("[M14] a cut with a way round it heals by gossip: anti-entropy passes on other sites' writes", () => {
+test("[M14] anti-entropy relays writes around a cut link", () => {
   const pod = manyWritersPod(three);
   pod.cut("mumbai", "delhi");
   pod.op("mumbai", put("x", "by way of pune"));
@@ -122,7 +122,7 @@ test("[M14] a lost datagram is asked for as soon as a later one shows the gap", 
   expect(pod.snapshot("pune").merges.lww).toEqual({ x: "lost on the way", y: "arrives" });
 });
 
-test("[M14] in a flood of writes the latest are on their way and are not sent twice; a lost one is asked for", () => {
+test("[M14] under load, in-flight writes are not resent but lost ones are requested", () => {
   const pod = manyWritersPod(["mumbai", "pune"]);
   pod.advance(500);
   pod.op("mumbai", put("a", 1));
@@ -145,7 +145,7 @@ test("[M14] in a flood of writes the latest are on their way and are not sent tw
   expect(pod.snapshot("pune").merges.lww).toEqual({ a: 1, b: 2, c: 3, d: 4 });
 });
 
-test("[M14] a site that was away for longer than the log reaches back gets a copy, and keeps its own writes", () => {
+test("[M14] a site behind the retained log gets a snapshot and keeps its own writes", () => {
   const pod = manyWritersPod(["mumbai", "pune"]);
   pod.partition(["mumbai"], ["pune"]);
   const own = pod.op("pune", put("mine", "kept"));
@@ -199,7 +199,7 @@ test("[M15] a journal compacted and read back gives the same site", () => {
   expect(pod.snapshot("pune").seen).toEqual({ mumbai: limits.logEntries + 101 });
 });
 
-test("[M16] the merge rule of a running pod is a choice of what to show: it takes effect at once", () => {
+test("[M16] changing the merge rule takes effect at once", () => {
   const pod = manyWritersPod(three);
   pod.partition(["mumbai"], ["pune", "delhi"]);
   for (const site of ["mumbai", "pune"]) pod.op(site, increment);
@@ -216,7 +216,7 @@ test("[M16] the merge rule of a running pod is a choice of what to show: it take
   expect(read()).toMatchObject({ value: 2 });
 });
 
-test("[M16] the data goes over to one writer and back without losing a key", () => {
+test("[M16] switching to primary-replica and back loses no key", () => {
   const pod = manyWritersPod(three, { merge: "crdt" });
   pod.op("mumbai", put("x", "first"));
   pod.op("pune", { f: "add", key: "tags", value: "t" });
@@ -234,7 +234,7 @@ test("[M16] the data goes over to one writer and back without losing a key", () 
   }
 });
 
-test("[M17] every write leaves an append at its origin and an apply elsewhere, with what it met and what shows", () => {
+test("[M17] a write is traced as append at its origin and apply elsewhere, with prior and visible versions", () => {
   const pod = manyWritersPod(["mumbai", "pune"]);
   pod.skew("mumbai", 2000);
   const first = pod.op("mumbai", put("x", "fast clock"));
@@ -252,7 +252,7 @@ test("[M17] every write leaves an append at its origin and an apply elsewhere, w
   ]);
 });
 
-test("[M18] two runs of one story send, trace and show the same, Yjs updates included", () => {
+test("[M18] two runs give identical messages, traces and data, including Yjs updates", () => {
   const story = () => {
     const pod = manyWritersPod(three, { merge: "crdt" }, 7);
     pod.weather({ lossPct: 20, duplicatePct: 20, reorder: true });
@@ -303,7 +303,7 @@ test("[M10] hostile messages change no data, stop nobody, and are counted in the
   expect(pod.traced.filter(({ event }) => event.kind === "note")).toHaveLength(3);
 });
 
-test("[M8] any weather, any partition, crashes and lost disks: after the heal all sites hold the same", () => {
+test("[M8] sites converge after network faults, partitions, crashes and lost disks", () => {
   const operation: fc.Arbitrary<Operation> = fc.oneof(
     fc.constant(increment),
     fc.record({ f: fc.constant("put" as const), key: fc.constantFrom("x", "y"), value: fc.nat(9) }),

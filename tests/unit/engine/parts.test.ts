@@ -12,7 +12,7 @@ import { presets } from "@/lib/scenario/presets/all";
 const site = (id: string) => id as SiteId;
 const members = [site("mumbai"), site("pune"), site("delhi")];
 
-/** What a page would have loaded: the log, with which every engine begins, and what was asked for. */
+/** The parts a page would load: the log mode plus those requested. */
 function only({ modes, deciders }: PartsNeeded): Parts {
   const pick = <T extends object>(from: T, kinds: readonly string[]) =>
     Object.fromEntries(Object.entries(from).filter(([kind]) => kinds.includes(kind))) as Partial<T>;
@@ -43,7 +43,7 @@ function viewOf(cluster: Cluster): View {
   } as View;
 }
 
-/** Drives one machine by hand and collects what it journals; the disk is as quick as it can be. */
+/** Drives one engine with an instant disk and collects its journal. */
 function drive(parts: Parts, journal: readonly JournalRecord[], view: View | null) {
   const machine = createMachine({ site: site("mumbai"), index: 0, seed: 1, incarnation: 1 }, parts);
   let disk = [...journal];
@@ -62,7 +62,7 @@ function drive(parts: Parts, journal: readonly JournalRecord[], view: View | nul
   return { machine, disk: () => disk };
 }
 
-test("[E7] an engine with no more parts than its cluster's runs every preset, and starts again from its journal", () => {
+test("[E7] every preset runs and recovers with only its required parts", () => {
   for (const { name } of presets) {
     const cluster = clusterOf(name);
     const view = viewOf(cluster);
@@ -73,7 +73,7 @@ test("[E7] an engine with no more parts than its cluster's runs every preset, an
   }
 });
 
-test("[E7] a part that was not loaded is an error of the driver, and not a wrong answer", () => {
+test("[E7] a missing part throws instead of giving a wrong answer", () => {
   expect(() =>
     drive(only({ modes: [], deciders: [], hasFunctions: false }), [], viewOf(clusterOf("riak"))),
   ).toThrow("the part for quorum data was loaded in time");

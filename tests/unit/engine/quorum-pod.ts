@@ -4,7 +4,7 @@ import { newSession } from "../../../lib/protocol/session-token";
 import type { Vector } from "../../../lib/protocol/vector";
 import { manyWritersPod } from "./many-writers-pod";
 
-/** Nothing that is repaired behind the clients' backs. */
+/** Effectively disables background repair. */
 const quiet = { hintMs: 0, readRepair: "none", antiEntropyMs: 60_000, tombstoneMs: "stable" } as const;
 
 export function quorumPod(
@@ -18,7 +18,7 @@ export function quorumPod(
 }
 type Pod = ReturnType<typeof quorumPod>;
 
-/** What the client has been told once every message has arrived; `context`: what its session had read. */
+/** The outcome once all messages are delivered. `context` is the session's causal context. */
 export function answer(pod: Pod, site: string, op: Operation, context?: Vector) {
   const id = pod.op(site, op, context && { ...newSession, context });
   pod.deliver();

@@ -26,7 +26,7 @@ describe("[E168] hinted handoff", () => {
     return pod;
   };
 
-  test("[E168] a site that missed a write gets it when it is heard again", () => {
+  test("[E168] a missed write is delivered when the site is reachable again", () => {
     const pod = missed(10_000);
     pod.advance(6000);
     pod.heal();
@@ -35,7 +35,7 @@ describe("[E168] hinted handoff", () => {
     expect(pod.snapshot("mumbai").owed).toBe(0);
   });
 
-  test("[E168] after hintMs it is kept for it no longer", () => {
+  test("[E168] a hint expires after hintMs", () => {
     const pod = missed(5000);
     pod.advance(6000);
     pod.heal();
@@ -43,7 +43,7 @@ describe("[E168] hinted handoff", () => {
     expect(shows(pod, three, "x")).toEqual(["A", "A", null]);
   });
 
-  test("[E168] a newer write that came another way is owed in its place, and settles it", () => {
+  test("[E168] delivering a newer version clears the hint", () => {
     const pod = missed(60_000);
     pod.advance(2000);
     answer(pod, "pune", put("x", "B"));
@@ -66,7 +66,7 @@ describe("[E168] hinted handoff", () => {
 });
 
 describe("[E169] sloppy quorums", () => {
-  /** One owner is alone with the two that are none, the other two are apart. */
+  /** Partitions one owner and both non-owners from the other two owners. */
   const cutOff = (sloppy: boolean) => {
     const { owners, others } = circleOf("x");
     const pod = quorumPod(five, { sloppy }, { hintMs: 60_000 });
@@ -85,7 +85,7 @@ describe("[E169] sloppy quorums", () => {
     const { pod, first, rest, owners } = cutOff(true);
     expect(answer(pod, first, put("x", "A"))?.status).toBe("ok");
     expect(answer(pod, first, get("x"))).toMatchObject({ status: "ok", value: "A" });
-    // Both quorums were complete, and they did not meet.
+    // Both quorums succeeded without overlapping.
     expect(answer(pod, rest[0] ?? "", get("x"))).toMatchObject({ status: "ok", value: null });
     pod.heal();
     pod.advance(4000);
@@ -93,7 +93,7 @@ describe("[E169] sloppy quorums", () => {
     for (const site of five) expect(pod.snapshot(site).owed).toBe(0);
   });
 
-  test("[E169] sloppy: a site that is all alone stands in for every other, and hands over what it took", () => {
+  test("[E169] sloppy: an isolated site stands in for all owners and hands off later", () => {
     const { owners, others } = circleOf("x");
     const pod = quorumPod(five, { sloppy: true }, { hintMs: 60_000 });
     const [stranger = "", ...rest] = others;
@@ -121,7 +121,7 @@ describe("[E169] sloppy quorums", () => {
 });
 
 describe("[E172] Merkle anti-entropy", () => {
-  test("[E172] sites that differ find the keys and end with the newest of each; the digest alone is sent again", () => {
+  test("[E172] sites converge on the newest versions, then exchange only the root digest", () => {
     const pod = quorumPod(three, { r: 1, w: 1 }, { antiEntropyMs: 1000 });
     pod.partition(["mumbai"], ["pune"], ["delhi"]);
     for (const site of three) for (let i = 0; i < 30; i += 1) answer(pod, site, put(`${site} ${i}`, site));
@@ -158,7 +158,7 @@ describe("[E173][E174] tombstones", () => {
     expect(shows(pod, three, "x")).toEqual([null, null, null]);
   });
 
-  test("[E173] one that is back later brings the key back", () => {
+  test("[E173] a site that returns after the grace period resurrects the key", () => {
     const pod = deletedWithout(5000);
     pod.advance(7000);
     pod.heal();
@@ -166,7 +166,7 @@ describe("[E173][E174] tombstones", () => {
     expect(shows(pod, three, "x")).toEqual(["undead", "undead", "undead"]);
   });
 
-  test("[E173] keep: it is never forgotten, however long a site is away", () => {
+  test("[E173] keep: a tombstone is never purged", () => {
     const pod = deletedWithout("keep");
     pod.advance(60_000);
     pod.heal();
@@ -175,7 +175,7 @@ describe("[E173][E174] tombstones", () => {
     expect(three.map((site) => pod.snapshot(site).tombstones)).toEqual([1, 1, 1]);
   });
 
-  test("[E174] stable: a deletion is kept until every member has it, and then forgotten everywhere", () => {
+  test("[E174] stable: a tombstone is purged once every member has it", () => {
     const pod = deletedWithout("stable");
     pod.advance(20_000);
     const held = (site: string) => JSON.stringify(pod.disk(site)).includes('"f":"delete"');
@@ -192,7 +192,7 @@ describe("[E173][E174] tombstones", () => {
   });
 });
 
-describe("[E175] keys that not everybody holds", () => {
+describe("[E175] partial replication", () => {
   test("[E175] a site that does not own a key coordinates it, and keeps it only until the owners have it", () => {
     const { owners, others } = circleOf("x");
     const pod = quorumPod(five, {}, { hintMs: 10_000 });
@@ -204,7 +204,7 @@ describe("[E175] keys that not everybody holds", () => {
     expect(pod.snapshot(outside).owed).toBe(0);
   });
 
-  test("[E175] where the owners change, what a site holds no longer goes to those that do", () => {
+  test("[E175] keys move to their new owners after an ownership change", () => {
     const pod = quorumPod(five, { n: 5 }, { antiEntropyMs: 1000 });
     for (let i = 0; i < 20; i += 1) answer(pod, "mumbai", put(`k${i}`, "A"));
     pod.configure({ quorum: { n: 2, r: 1, w: 2, sloppy: false, scope: "any" } });
@@ -217,7 +217,7 @@ describe("[E175] keys that not everybody holds", () => {
   });
 });
 
-test("[E176] a restart forgets nothing that was acknowledged, and a lost disk is filled by the others", () => {
+test("[E176] acknowledged writes survive a restart, and peers refill a lost disk", () => {
   const pod = quorumPod(three, {}, { antiEntropyMs: 1000 });
   const id = pod.op("mumbai", put("x", "A"));
   pod.deliver();
@@ -234,7 +234,7 @@ test("[E176] a restart forgets nothing that was acknowledged, and a lost disk is
   expect(Object.keys(pod.snapshot("mumbai").seen)).toContain("pune#2");
 });
 
-test("[E176] a restart uses no number twice, also of a write that another version has replaced since", () => {
+test("[E176] a restart reuses no sequence number, even of a superseded write", () => {
   const pod = quorumPod(three, { r: 1, w: 1 }, { antiEntropyMs: 1000 });
   pod.partition(["mumbai"], ["pune", "delhi"]);
   answer(pod, "mumbai", put("x", "A"));
@@ -251,7 +251,7 @@ test("[E176] a restart uses no number twice, also of a write that another versio
   expect(born?.event).toMatchObject({ shadow: { mumbai: 2 } });
 });
 
-test("[E177] into another mode goes the data of one site, which has everything while the change is prepared", () => {
+test("[E177] the seed receives every key before a mode change", () => {
   const pod = quorumPod(three);
   answer(pod, "mumbai", put("x", "A"));
   answer(pod, "pune", del("gone"));
@@ -266,7 +266,7 @@ test("[E177] into another mode goes the data of one site, which has everything w
   expect(shows(pod, three, "x")).toEqual(["C", "C", "C"]);
 });
 
-test("[E179] a write carries all that its coordinator had seen, and nobody else can number its writes", () => {
+test("[E179] a write carries its coordinator's vector, and forged writes are refused", () => {
   const pod = quorumPod(three);
   answer(pod, "mumbai", put("x", "A"));
   const read = answer(pod, "pune", get("x"));

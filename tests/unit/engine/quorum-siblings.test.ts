@@ -13,14 +13,14 @@ const siblingsPod = (
   repair: Partial<Cluster["repair"]> = {},
 ) => quorumPod(names, quorum, repair, "siblings");
 
-/** What a reader of the key hears, and the context that its next put brings along. */
+/** Reads a key's value and causal context. */
 function read(pod: Pod, site: string, key = "x"): { readonly value: unknown; readonly context: Vector } {
   const outcome = answer(pod, site, get(key));
   if (outcome?.status !== "ok") throw new Error(`the read at ${site} was not answered`);
   return { value: outcome.value, context: outcome.context ?? {} };
 }
 
-/** Mumbai and the two others write apart; then all is heard. */
+/** Writes on both sides of a partition, then heals it. */
 function met(): Pod {
   const pod = siblingsPod(three, { r: 2, w: 1 }, { antiEntropyMs: 1000 });
   pod.partition(["mumbai"], ["pune", "delhi"]);
@@ -32,14 +32,14 @@ function met(): Pod {
 }
 const both = { siblings: ["A", "B"] };
 
-test("[E186] two writes that had not seen each other stand side by side, whatever their stamps", () => {
+test("[E186] concurrent writes become siblings regardless of timestamps", () => {
   const pod = met();
   expect(shows(pod, three, "x")).toEqual([both, both, both]);
   expect(read(pod, "delhi").value).toEqual(both);
   expect(pod.snapshot("pune").keys.x?.beside).toHaveLength(2);
 });
 
-test("[E186] a put by a session that has read them all settles them, at every site", () => {
+test("[E186] a put that has read all siblings resolves them everywhere", () => {
   const pod = met();
   const { context } = read(pod, "delhi");
   expect(answer(pod, "pune", put("x", "C"), context)?.status).toBe("ok");
@@ -60,7 +60,7 @@ test("[E186] a put with no context, or an old one, replaces only what it names",
   expect(read(pod, "mumbai").value).toEqual({ siblings: ["late", "blind", "B"] });
 });
 
-test("[E186] a part of several values is not changed, and a delete takes what a quorum shows", () => {
+test("[E186] a partial update of unresolvable siblings is refused, and a delete removes those a quorum read", () => {
   const pod = met();
   const change = answer(pod, "pune", { f: "increment", key: "x", by: 1 });
   expect(change).toMatchObject({ status: "fail", error: "SIBLINGS" });
@@ -70,7 +70,7 @@ test("[E186] a part of several values is not changed, and a delete takes what a 
   expect(shows(pod, three, "x")).toEqual([null, null, null]);
 });
 
-test("[E186] who changes a part settles what is of one type: sets grow together, of two counts the greater stays", () => {
+test("[E186] a partial update resolves sets by union and counters by maximum", () => {
   const pod = siblingsPod(three, { r: 1, w: 1 }, { antiEntropyMs: 1000 });
   pod.partition(["mumbai"], ["pune", "delhi"]);
   const change = (site: string, by: number) => {
@@ -88,7 +88,7 @@ test("[E186] who changes a part settles what is of one type: sets grow together,
   expect(shows(pod, three, "votes")).toEqual([4, 4, 4]);
 });
 
-test("[E186] a read repairs with every value that it found, not with the newest alone", () => {
+test("[E186] read repair sends every sibling", () => {
   const pod = siblingsPod(three, { r: 3, w: 1 }, { readRepair: "blocking" });
   pod.partition(["mumbai"], ["pune", "delhi"]);
   answer(pod, "mumbai", put("x", "A"));
@@ -98,7 +98,7 @@ test("[E186] a read repairs with every value that it found, not with the newest 
   expect(shows(pod, three, "x")).toEqual([both, both, both]);
 });
 
-test("[E187] who reads a later write of a coordinator has its earlier one too", () => {
+test("[E187] a coordinator's later write carries its earlier one", () => {
   const pod = siblingsPod(three, { r: 1, w: 1 });
   pod.partition(["mumbai", "pune"], ["delhi"]);
   answer(pod, "mumbai", put("x", "A"));
@@ -110,7 +110,7 @@ test("[E187] who reads a later write of a coordinator has its earlier one too", 
   expect(shows(pod, three, "x")).toEqual(["C", "C", "C"]);
 });
 
-test("[E187] a guest is handed over however long its owner was away", () => {
+test("[E187] hints for siblings never expire", () => {
   const pod = siblingsPod(five, { r: 1, w: 1, sloppy: true }, { hintMs: 500 });
   const key = ["x", "y", "z", "u", "v", "w"].find((each) => {
     answer(pod, "lima", put(each, "old"));
@@ -128,7 +128,7 @@ test("[E187] a guest is handed over however long its owner was away", () => {
   expect(shows(pod, owners, key)).toEqual(owners.map(() => shown));
 });
 
-test("[E188] no key holds more values than a person could settle", () => {
+test("[E188] the number of siblings is bounded", () => {
   const pod = siblingsPod(three, { r: 1, w: 3 });
   for (let n = 1; n <= 12; n += 1) answer(pod, three[n % 3] ?? "", put("x", `${n}`));
   expect(answer(pod, "pune", put("x", "13"))).toMatchObject({ error: "TOO_MANY_SIBLINGS" });

@@ -16,7 +16,7 @@ const increment: Operation = { f: "increment", key: "n", by: 1 };
 type Pod = ReturnType<typeof quorumPod>;
 const writesTo = (pod: Pod, from: number) =>
   pod.sent.slice(from).flatMap(({ to, message }) => (message.type === "quorum-write" ? [to] : []));
-test("[E160] every site coordinates its clients' requests, holds no lease and is primary of itself", () => {
+test("[E160] every site coordinates requests as a primary, without a lease", () => {
   const pod = quorumPod(three);
   for (const site of three) expect(answer(pod, site, put(site, site))?.status).toBe("ok");
   for (const site of three) {
@@ -35,7 +35,7 @@ describe("[E161] the owners of a key", () => {
   });
   const keys = Array.from({ length: 300 }, (_, i) => `key ${i}`);
 
-  test("[E161] are n members from its place on the ring on, spread evenly, or all of fewer", () => {
+  test("[E161] are the next n members on the ring, evenly spread, or all if there are fewer", () => {
     const owners = placementOf(view(3));
     const load = new Map(ids.map((site) => [site, 0]));
     for (const key of keys) {
@@ -46,7 +46,7 @@ describe("[E161] the owners of a key", () => {
     expect(placementOf(view(8))("x")).toEqual(ids);
   });
 
-  test("[E161] stay where they are when another site joins, but for the keys that it takes over", () => {
+  test("[E161] change only for the keys that a joining site takes over", () => {
     const [before, after] = [createRing(ids.slice(0, 5)), createRing(ids)];
     const moved = keys.filter((key) => before.from(key)[0] !== after.from(key)[0]);
     expect(moved.every((key) => after.from(key)[0] === "osaka")).toBe(true);
@@ -54,7 +54,7 @@ describe("[E161] the owners of a key", () => {
     expect(moved.length).toBeLessThan(120);
   });
 
-  test("[E161] are shared between the two regions where the scope knows regions", () => {
+  test("[E161] are split between both regions under a regional scope", () => {
     const owners = placementOf(view(4, "local"));
     for (const key of keys) expect(owners(key).filter((site) => ids.indexOf(site) < 3)).toHaveLength(2);
   });
@@ -75,7 +75,7 @@ test("[E162] a write goes to all owners and is acknowledged once w of them have 
   expect(pod.outcomes.get(id)).toMatchObject({ status: "ok", version: id, servedBy: "mumbai" });
 });
 
-test("[E163] a write with fewer than w confirmations is unknown, says who has it, and is not taken back", () => {
+test("[E163] a write with fewer than w confirmations is unknown, names its holders and is not rolled back", () => {
   const pod = quorumPod(three);
   pod.partition(["mumbai"], ["pune", "delhi"]);
   const id = pod.op("mumbai", put("x", "half"));
@@ -104,7 +104,7 @@ test("[E165] a read is answered after r answers with the newest of them, and a t
   const written = answer(pod, "mumbai", put("x", "new"));
   expect(written?.status).toBe("ok");
   expect(shows(pod, three, "x")).toEqual(["new", "new", null]);
-  // Delhi itself has nothing, and hears Pune.
+  // Delhi has no version and gets Pune's.
   expect(answer(pod, "delhi", get("x"))).toMatchObject({ status: "ok", value: "new" });
   expect(answer(pod, "mumbai", { f: "delete", key: "x" })?.status).toBe("ok");
   expect(answer(pod, "delhi", get("x"))).toMatchObject({ status: "ok", value: null });
@@ -118,7 +118,7 @@ test("[E165] with r + w of at most n a read may miss what was acknowledged", () 
   expect(pod.outcomes.get(read)).toMatchObject({ status: "ok", value: null });
 });
 
-describe("[E166] which of two versions stays", () => {
+describe("[E166] last write wins", () => {
   const version = (stamp: number, value: string | null, site: string): Version => ({
     ...{ key: "x", stamp, site: site as SiteId, stream: site, shadow: {} },
     opId: `${site}:${stamp}:${value}` as OpId,
@@ -138,7 +138,7 @@ describe("[E166] which of two versions stays", () => {
         expect(Math.sign(compareVersions(a, b))).toBe(Math.sign(i - j));
   });
 
-  test("[E166] what one coordinator stamps is later than all it stamped before, also when its clock jumps back", () => {
+  test("[E166] a coordinator's timestamps increase even if its clock jumps back", () => {
     const pod = quorumPod(three);
     answer(pod, "mumbai", put("x", "z"));
     pod.skew("mumbai", -60_000);
@@ -166,13 +166,13 @@ describe("[E167] read repair", () => {
     return pod;
   }
 
-  test("[E167] none: what one quorum shows the next one does not", () => {
+  test("[E167] none: successive quorum reads can go backwards", () => {
     const pod = halfWritten("none");
     expect(answer(pod, "mumbai", get("x"))).toMatchObject({ value: "half" });
     expect(shows(pod, three, "x")).toEqual(["half", null, null]);
   });
 
-  test("[E167] blocking: the answer waits until r owners have what it says", () => {
+  test("[E167] blocking: the response waits until r owners hold the value", () => {
     const pod = halfWritten("blocking");
     pod.slowDisk(true);
     const read = pod.op("mumbai", get("x"));
@@ -184,7 +184,7 @@ describe("[E167] read repair", () => {
     expect(shows(pod, three, "x")).toEqual(["half", "half", "half"]);
   });
 
-  test("[E167] async: the answer does not wait, and the others are brought up to date all the same", () => {
+  test("[E167] async: stale owners are repaired without delaying the response", () => {
     const pod = halfWritten("async");
     pod.slowDisk(true);
     expect(answer(pod, "mumbai", get("x"))).toMatchObject({ value: "half" });
@@ -203,7 +203,7 @@ test("[E170] local: only answers of the coordinator's own region count, and each
   expect(answer(pod, "osaka", get("x"))).toMatchObject({ value: "west" });
 });
 
-test("[E170] each: a majority in every region, so a cut between them stops both", () => {
+test("[E170] each: needs a majority per region, so a partition between them stops both", () => {
   const pod = quorumPod(six, { n: 6, scope: "each" });
   expect(answer(pod, "mumbai", put("x", "all"))?.status).toBe("ok");
   pod.partition(six.slice(0, 3), six.slice(3));
@@ -212,7 +212,7 @@ test("[E170] each: a majority in every region, so a cut between them stops both"
     expect(answer(pod, site, put("x", "one"))).toMatchObject({ status: "fail", error: "UNAVAILABLE" });
 });
 
-test("[E171] an increment reads a quorum and writes one: of two at once one is gone, although both were acknowledged", () => {
+test("[E171] one of two concurrent increments is lost although both are acknowledged", () => {
   const pod = quorumPod(three);
   expect(answer(pod, "mumbai", increment)).toMatchObject({ status: "ok", value: 1 });
   const [a, b] = [pod.op("mumbai", increment), pod.op("delhi", increment)];
@@ -231,7 +231,7 @@ test("[E171] cas compares with what a quorum shows, and two at once may both suc
   expect(answer(pod, "pune", cas("D"))).toMatchObject({ status: "fail", error: "CAS_MISMATCH" });
 });
 
-test("[E166] within one ms of its clock a coordinator's write beats what it has seen of the key, a deletion too", () => {
+test("[E166] within one millisecond a write beats the versions and tombstones its coordinator has seen", () => {
   const pod = quorumPod(three);
   answer(pod, "mumbai", put("x", "A"));
   answer(pod, "pune", { f: "delete", key: "x" });
@@ -239,7 +239,7 @@ test("[E166] within one ms of its clock a coordinator's write beats what it has 
   expect(shows(pod, three, "x")).toEqual(["B", "B", "B"]);
 });
 
-test("[E189] by field: two fields written at once both stay, of one field the later, and a later delete takes all", () => {
+test("[E189] per-field LWW keeps different fields, takes the later write to one, and a later delete removes all", () => {
   const pod = manyWritersPod(three, {
     ...{ mode: "quorum", merge: "lww", lww: { order: "time", unit: "field", maxOffsetMs: null } },
     repair: { hintMs: 0, readRepair: "none", antiEntropyMs: 60_000, tombstoneMs: "stable" },
@@ -255,7 +255,7 @@ test("[E189] by field: two fields written at once both stay, of one field the la
   answer(pod, "pune", patch("room", "3"));
   expect(answer(pod, "delhi", get("user"))).toMatchObject({ value: { ...user, room: "3" } });
   const met = pod.traced.flatMap(({ event }) => (event.kind === "append" ? [[event.op, event.over]] : []));
-  // Each met what its own field held, so neither of the two at once has lost to the other.
+  // Each write competes only within its own field, so neither loses.
   expect(met.slice(0, 3).map(([, over]) => over)).toEqual([null, null, null]);
   expect(met[3]?.[1]).toBe(met[2]?.[0]);
   pod.advance(10);
@@ -263,7 +263,7 @@ test("[E189] by field: two fields written at once both stay, of one field the la
   expect(shows(pod, three, "user")).toEqual([null, null, null]);
 });
 
-test("[E189] a record is written whole by the patch of a field more than twelve, and other types are refused as ever", () => {
+test("[E189] patching a thirteenth field rewrites the record, and other types are refused", () => {
   const pod = manyWritersPod(three, {
     ...{ mode: "quorum", merge: "lww", lww: { order: "time", unit: "field", maxOffsetMs: null } },
   });
@@ -279,7 +279,7 @@ test("[E189] a record is written whole by the patch of a field more than twelve,
   expect(wrong).toMatchObject({ status: "fail", error: "WRONG_TYPE" });
 });
 
-test("[E178] who is silent for the timeout counts as out of reach; a site that slept itself blames nobody", () => {
+test("[E178] a peer is unreachable after a timeout of silence, excluding local pauses", () => {
   const pod = quorumPod(three);
   pod.cut("mumbai", "pune");
   pod.cut("mumbai", "delhi");

@@ -6,7 +6,7 @@ import { createWorld, site, type World } from "./world";
 const put = (key: string, value: string): Operation => ({ f: "put", key, value });
 const get = (key: string): Operation => ({ f: "get", key });
 
-/** Mumbai acknowledges a write that nobody else has, and Pune reigns when it comes back (A15). */
+/** Mumbai acknowledges an unreplicated write, then returns to find Pune primary (A15). */
 function diverged(rejoin: Cluster["rejoin"], between: (world: World) => void = () => {}): World {
   const world = createWorld(["mumbai", "pune", "delhi"], { rejoin });
   world.settle();
@@ -32,7 +32,7 @@ function diverged(rejoin: Cluster["rejoin"], between: (world: World) => void = (
 const sentence =
   "REFUSE DIVERGED: the requested starting point, epoch 1, write 2, is not in this server's history: Mumbai left the history of Pune after epoch 1, write 1.";
 
-test("[E53] follow: a log that left the surviving history stays out, says so, and serves no reads", () => {
+test("[E53] follow: a diverged site stops replicating, reports it and serves no reads", () => {
   const world = diverged("follow");
   expect(world.snapshot("mumbai")).toMatchObject({
     role: "replica",
@@ -51,7 +51,7 @@ test("[E53] follow: a log that left the surviving history stays out, says so, an
   expect(world.snapshot("mumbai").position).toEqual({ epoch: 1, lsn: 2 });
 });
 
-test("[E53] follow: where nothing left the history, the old primary just follows", () => {
+test("[E53] follow: a former primary that has not diverged follows normally", () => {
   const world = createWorld(["mumbai", "pune"], { rejoin: "follow" });
   world.settle();
   world.client("mumbai", put("x", "A"));
@@ -65,7 +65,7 @@ test("[E53] follow: where nothing left the history, the old primary just follows
   expect(world.snapshot("mumbai")).toMatchObject({ diverged: null, keys: { x: { value: "B" } } });
 });
 
-test("[E56] the operator's rejoin lets it rewind, and lists what went", () => {
+test("[E56] a manual rejoin rewinds the site and lists the discarded writes", () => {
   const world = diverged("follow");
   const { number } = world.view();
   world.input("mumbai", { type: "coordination", message: { type: "rejoin", viewNumber: number - 1 } });
@@ -80,9 +80,9 @@ test("[E56] the operator's rejoin lets it rewind, and lists what went", () => {
   expect(world.snapshot("mumbai").keys.x).toBeUndefined();
 });
 
-test("[E54] reinit: everything is copied anew, nothing is served meanwhile, and what goes is listed first", () => {
+test("[E54] reinit: lists discarded writes and serves nothing until the full sync completes", () => {
   const world = diverged("reinit", (before) => {
-    // The copy gets lost the first time.
+    // The first snapshot is lost.
     before.cuts.add("pune>mumbai");
     before.restart("mumbai");
     before.settle();
@@ -98,12 +98,12 @@ test("[E54] reinit: everything is copied anew, nothing is served meanwhile, and 
   expect(world.host("mumbai").disk.map(({ type }) => type)).toEqual(["meta", "truncate", "copy"]);
 });
 
-test("[E54] reinit: a site that waits for its copy is rebuilding and refuses reads", () => {
+test("[E54] reinit: a site awaiting its snapshot is rebuilding and refuses reads", () => {
   const world = diverged("reinit", (before) => {
     before.restart("mumbai");
     before.cuts.add("mumbai>pune");
     before.settle();
-    // What Pune tells Mumbai arrives; Mumbai's request for a copy does not.
+    // Pune's messages arrive; Mumbai's snapshot request does not.
     before.cuts.delete("mumbai>pune");
     before.input("mumbai", { type: "link", peer: site("pune"), up: true });
     while (!before.network.some(({ message }) => message.type === "copy-request")) before.deliver();
@@ -120,7 +120,7 @@ test("[E54] reinit: a site that waits for its copy is rebuilding and refuses rea
   expect(world.snapshot("mumbai").keys).toMatchObject({ y: { value: "new" } });
 });
 
-test("[E55] discard: the list comes first, then everything goes at once, copy or no copy", () => {
+test("[E55] discard: lists lost writes, then drops all data without waiting for a snapshot", () => {
   const order: string[] = [];
   const world = createWorld(
     ["mumbai", "pune"],
@@ -143,7 +143,7 @@ test("[E55] discard: the list comes first, then everything goes at once, copy or
   world.change({ primary: site("pune") });
   world.settle();
   order.splice(0);
-  // The order to throw away arrives, the copy does not.
+  // The divergence message arrives; the snapshot does not.
   world.cuts.delete("mumbai>pune");
   world.cuts.delete("pune>mumbai");
   world.input("mumbai", { type: "link", peer: site("pune"), up: true });

@@ -11,12 +11,12 @@ const having = (position: Position | null, sinceWriteMs: number | null = null): 
   sinceWriteMs,
 });
 
-/** A read by a session that has this token, not yet delivered anywhere. */
+/** Starts a read with this token, without delivering messages. */
 function ask(world: World, at: string, token: SessionToken, deadlineMs = 5000): string {
   return world.client(at, get("x"), undefined, deadlineMs, token);
 }
 
-/** Writes `x` at Mumbai, and says which position the answer rests on. */
+/** Writes `x` at Mumbai and returns its position. */
 function write(world: World, value: string): Position {
   const id = world.client("mumbai", put("x", value));
   world.settle();
@@ -37,7 +37,7 @@ function started(
   return world;
 }
 
-test("[E75] a replica holds a read until it shows what its session has seen", () => {
+test("[E75] a replica delays a read until the session's position is applied", () => {
   const world = started("token");
   world.host("pune").diskSlow = true;
   const seen = write(world, "A");
@@ -66,7 +66,7 @@ test("[E75] after one heartbeat of waiting the primary is asked instead", () => 
   expect(world.outcome(read)).toMatchObject({ status: "ok", value: "A", servedBy: "mumbai" });
 });
 
-test("[E75] a primary too holds a read of what it has not acknowledged yet", () => {
+test("[E75] a primary delays a read of a position it has not acknowledged", () => {
   const world = started("token");
   world.host("mumbai").diskSlow = true;
   world.client("mumbai", put("x", "A"));
@@ -83,7 +83,7 @@ test("[E75] a primary too holds a read of what it has not acknowledged yet", () 
   expect(world.outcome(read)).toMatchObject({ status: "ok", value: "A", servedBy: "mumbai" });
 });
 
-test("[E75] without a way to the primary a copy that is too far behind says so", () => {
+test("[E75] a lagging replica reports staleness if the primary is unreachable", () => {
   const world = started("token");
   world.cut("mumbai", "pune");
   const seen = write(world, "A");
@@ -97,7 +97,7 @@ test("[E75] without a way to the primary a copy that is too far behind says so",
   });
 });
 
-test("[E76] a session whose write did not survive is told so, and starts again", () => {
+test("[E76] a session whose write was lost is notified and starts again", () => {
   const world = started("token", ["mumbai", "pune", "delhi"]);
   world.cut("mumbai", "pune");
   world.cut("mumbai", "delhi");
@@ -119,7 +119,7 @@ test("[E76] a session whose write did not survive is told so, and starts again",
   });
 });
 
-test("[E76] what an earlier reign wrote is no reason for doubt where it survived", () => {
+test("[E76] a token from an earlier epoch stays valid if its write survived", () => {
   const world = started("token", ["mumbai", "pune", "delhi"]);
   const seen = write(world, "A");
   world.change({ primary: site("pune") });
@@ -150,7 +150,7 @@ test("[E77] a replica serves reads while its known lag is small enough, and asks
   });
 });
 
-test("[E77] the known lag is itself old: a replica that is cut off goes on believing it", () => {
+test("[E77] a partitioned replica keeps using its last known lag", () => {
   const world = started({ maxLagOps: 0 });
   write(world, "A");
   world.cut("mumbai", "pune");
@@ -159,7 +159,7 @@ test("[E77] the known lag is itself old: a replica that is cut off goes on belie
   expect(world.outcome(ask(world, "pune", having(null)))).toMatchObject({ value: "A", servedBy: "pune" });
 });
 
-test("[E77] a replica that has heard nothing for a whole timeout asks nobody in vain", () => {
+test("[E77] a replica does not forward to a primary that has been silent for a timeout", () => {
   const world = started({ maxLagOps: 0 });
   world.host("pune").diskSlow = true;
   write(world, "A");
@@ -171,7 +171,7 @@ test("[E77] a replica that has heard nothing for a whole timeout asks nobody in 
   expect(world.outcome(ask(world, "pune", having(null)))).toMatchObject({ status: "fail", error: "STALE" });
 });
 
-test("[E78] for a while after its own write a session reads from the primary, then where it is", () => {
+test("[E78] reads are pinned to the primary after a write, then local again", () => {
   const world = started({ pinMs: 2000 });
   world.host("pune").diskSlow = true;
   const seen = write(world, "A");
@@ -184,7 +184,7 @@ test("[E78] for a while after its own write a session reads from the primary, th
   }
 });
 
-test("[E78] pinned reads are the acting primary's: without a lease it refuses them", () => {
+test("[E78] a primary without a lease refuses pinned reads", () => {
   const world = started({ pinMs: 2000 });
   world.silence(true);
   world.advance(3000);
@@ -192,7 +192,7 @@ test("[E78] pinned reads are the acting primary's: without a lease it refuses th
   expect(world.outcome(ask(world, "mumbai", having(null, 5000)))).toMatchObject({ status: "ok" });
 });
 
-test("[E79] a redirect names the primary in words and for the client to follow; a refusal only in words", () => {
+test("[E79] redirect gives the client a target; reject names the primary only in the message", () => {
   for (const writeAt of ["redirect", "reject"] as const) {
     const world = createWorld(["mumbai", "pune"], { writeAt });
     world.settle();

@@ -6,7 +6,7 @@ import { createWorld, plainCluster, site, type World } from "./world";
 const put = (key: string, value: string): Operation => ({ f: "put", key, value });
 const get = (key: string): Operation => ({ f: "get", key });
 
-test("[E70] reads are served locally or by the primary, as the axis says", () => {
+test("[E70] readFrom selects local or primary reads", () => {
   for (const readFrom of ["local", "primary"] as const) {
     const world = createWorld(["mumbai", "pune"], { readFrom });
     world.settle();
@@ -39,7 +39,7 @@ test("[E71] a write at a replica is forwarded, or refused with the primary's nam
   }
 });
 
-test("[E71] without a primary, or without a way to it, a write fails at once and certainly", () => {
+test("[E71] a write fails at once if the primary is missing or unreachable", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   world.input("pune", { type: "link", peer: site("mumbai"), up: false });
@@ -56,7 +56,7 @@ test("[E71] without a primary, or without a way to it, a write fails at once and
   expect(world.snapshot("pune").cannotWrite).toBe("No site is primary at the moment. Mumbai is dead.");
 });
 
-test("[E72] a repeated request is carried out once, also where it was refused the first time", () => {
+test("[E72] a duplicate request is executed once, even if it was refused", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   const add = world.client("pune", { f: "increment", key: "n", by: 1 });
@@ -72,7 +72,7 @@ test("[E72] a repeated request is carried out once, also where it was refused th
   expect(world.snapshot("mumbai").keys).toMatchObject({ n: { value: 1 }, x: { value: "A" } });
 });
 
-test("[E72] numbers of requests go on where the mode changes and comes back", () => {
+test("[E72] request numbers are not reused across mode changes", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   const write = (value: string) => {
@@ -87,7 +87,7 @@ test("[E72] numbers of requests go on where the mode changes and comes back", ()
   const one = { cluster: plainCluster, generation: 3, seed: site("mumbai") };
   world.change({ ...one, primary: site("mumbai"), epoch: 3 });
   world.advance(5000);
-  // Under the number of the first request the primary would remember an answer of an earlier reign.
+  // A reused number would hit the primary's cached outcome from an earlier epoch.
   expect(write("B")).toMatchObject({ status: "ok", servedBy: "mumbai", epoch: 3 });
 });
 
@@ -99,7 +99,7 @@ test("[E72] a lost request is repeated in the same epoch, and reaches a primary 
   world.advance(1000);
   expect(world.outcome(id)).toMatchObject({ status: "ok", servedBy: "mumbai" });
 
-  // Pune has not heard that Delhi reigns now: Mumbai passes its write on.
+  // Pune does not know that Delhi is primary, so Mumbai forwards its write.
   world.cuts.add("coordinator>pune");
   world.change({ primary: site("delhi") });
   world.settle();
@@ -108,7 +108,7 @@ test("[E72] a lost request is repeated in the same epoch, and reaches a primary 
   expect(world.outcome(stray)).toMatchObject({ status: "ok", servedBy: "delhi", epoch: 2 });
 });
 
-/** Pune's client asks Mumbai, which dies when `reach` has let as much of it happen as it likes. */
+/** Pune forwards to Mumbai, which crashes after `reach` has advanced the write. */
 function primaryDies(op: Operation, reach: (world: World) => void, names = ["mumbai", "pune", "delhi"]) {
   const world = createWorld(names);
   world.settle();
@@ -123,7 +123,7 @@ function primaryDies(op: Operation, reach: (world: World) => void, names = ["mum
   return { world, id };
 }
 
-/** Mumbai has appended it and told nobody. */
+/** Mumbai has appended the write but not replicated it. */
 const reachesMumbai = (world: World) => {
   while (world.network.some(({ message }) => message.type === "forward")) world.deliver();
 };
@@ -164,7 +164,7 @@ test("[E73] a write that survived its primary is answered from the log, wherever
   }
 });
 
-test("[E73] where the client's own site becomes primary, it decides what nobody answered", () => {
+test("[E73] a newly promoted site serves its own unanswered requests", () => {
   const { world, id } = primaryDies(put("x", "B"), reachesMumbai);
   world.change({ primary: site("pune") });
   world.settle();
@@ -178,7 +178,7 @@ test("[E73] a refusal by a later primary proves nothing about what the earlier o
   expect(world.outcome(id)).toMatchObject({ status: "unknown", error: "CAS_MISMATCH", servedBy: "delhi" });
 });
 
-test("[E73] a log that no longer reaches back to the first asking answers unknown", () => {
+test("[E73] the outcome is unknown if the log no longer covers the first attempt", () => {
   const { world, id } = primaryDies({ f: "increment", key: "n", by: 1 }, (during) => {
     during.network.splice(0);
     for (let n = 0; n <= limits.logEntries; n += 1) {
@@ -246,7 +246,7 @@ test("[E80] every role is recorded with its reason", () => {
   });
 });
 
-test("[E81] the digest is the data's, not the log's", () => {
+test("[E81] the digest depends on the data, not the log", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   const empty = world.snapshot("mumbai").dataDigest;

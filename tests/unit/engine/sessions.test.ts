@@ -14,7 +14,7 @@ function manyPod(session: Guarantees, axes: Partial<Cluster> = {}) {
 }
 type Pod = ReturnType<typeof manyPod>;
 
-/** A client that roams: it asks any site, and brings along what its session has written and read. */
+/** A client that carries its session token between sites. */
 function roamer(pod: Pod) {
   const tokens = createSessionTokens(pod.nowMs);
   return {
@@ -41,7 +41,7 @@ describe("[E180] read your writes", () => {
     expect(ann.ask("pune", get("x"))).toMatchObject({ status: "ok", value: null });
   });
 
-  test("[E180] with it the read waits for the write, and is refused after one heartbeat with the site to ask instead", () => {
+  test("[E180] the read waits one heartbeat for the write, then is refused with a redirect", () => {
     const pod = manyPod(["read-your-writes"]);
     const ann = roamer(pod);
     pod.partition(["mumbai"], ["pune", "delhi"]);
@@ -57,7 +57,7 @@ describe("[E180] read your writes", () => {
     expect(pod.outcomes.get(waits)).toMatchObject({ status: "ok", value: "A" });
   });
 
-  test("[E180] a session without a past is served at once", () => {
+  test("[E180] a new session is served at once", () => {
     const pod = manyPod(["read-your-writes"]);
     pod.partition(["mumbai"], ["pune", "delhi"]);
     roamer(pod).ask("mumbai", put("x", "A"));
@@ -65,7 +65,7 @@ describe("[E180] read your writes", () => {
   });
 });
 
-test("[E181] monotonic reads: who has read a write is not served by a site that lacks it", () => {
+test("[E181] monotonic reads: a site that lacks a previously read write does not serve the session", () => {
   const pod = manyPod(["monotonic-reads"]);
   const ann = roamer(pod);
   pod.partition(["mumbai", "delhi"], ["pune"]);
@@ -78,7 +78,7 @@ test("[E181] monotonic reads: who has read a write is not served by a site that 
 });
 
 describe("[E182] monotonic writes and writes that follow reads", () => {
-  /** Ann writes at Mumbai, and then at Pune once it has the first; Delhi hears only from Pune. */
+  /** Ann writes at Mumbai, then at Pune once it has the first write. Delhi receives only from Pune. */
   function overtaken(session: Guarantees, first: Operation) {
     const pod = manyPod(session, {
       repair: { hintMs: 0, readRepair: "none", antiEntropyMs: 60_000, tombstoneMs: "stable" },
@@ -94,7 +94,7 @@ describe("[E182] monotonic writes and writes that follow reads", () => {
   }
   const shown = (pod: Pod) => ["x", "y"].map((key) => pod.snapshot("delhi").keys[key]?.value ?? null);
 
-  test("[E182] the session's later write waits everywhere for its earlier one, though it came by another way", () => {
+  test("[E182] a session's writes apply in order everywhere, whatever their route", () => {
     expect(shown(overtaken([], put("x", "A")))).toEqual([null, "B"]);
     const pod = overtaken(["monotonic-writes"], put("x", "A"));
     const letter = pod.sent.find(({ message }) => message.type === "ops" && message.ops[0]?.op.key === "y");
@@ -112,7 +112,7 @@ describe("[E182] monotonic writes and writes that follow reads", () => {
     expect(shown(overtaken(["writes-follow-reads"], get("x")))).toEqual(["A", "B"]);
   });
 
-  test("[E182] it is not accepted at a site that lacks what the session has written", () => {
+  test("[E182] a site that lacks the session's earlier writes does not accept a new one", () => {
     const pod = manyPod(["monotonic-writes"]);
     const ann = roamer(pod);
     pod.partition(["mumbai"], ["pune", "delhi"]);
@@ -124,7 +124,7 @@ describe("[E182] monotonic writes and writes that follow reads", () => {
   });
 });
 
-test("[E183] a session that rests on a write which is gone starts again", () => {
+test("[E183] a session that depends on a lost write starts again", () => {
   const pod = manyPod(["read-your-writes"]);
   const ann = roamer(pod);
   pod.partition(["mumbai"], ["pune"], ["delhi"]);
@@ -140,7 +140,7 @@ test("[E183] a session that rests on a write which is gone starts again", () => 
   expect(ann.ask("pune", read)).toMatchObject({ status: "ok", value: null });
 });
 
-test("[E184] causal: nobody sees an answer before the question, whichever way they came", () => {
+test("[E184] causal: a write is never visible before its dependencies", () => {
   const sees = (causal: boolean) => {
     const pod = manyPod([], {
       causal,
@@ -177,12 +177,12 @@ describe("[E185] sessions and quorums", () => {
     return { pod, ann };
   }
 
-  test("[E185] with r and w of 1 a session misses its own write; with the guarantee its read goes on asking", () => {
+  test("[E185] with r = w = 1 a session misses its own write, unless the guarantee makes the read wait", () => {
     expect(written([]).ann.ask("pune", get("x"))).toMatchObject({ value: null });
     expect(written(["read-your-writes"]).ann.ask("pune", get("x"))).toMatchObject({ value: "A" });
   });
 
-  test("[E185] what a session has read it reads again, or hears that this cannot be found", () => {
+  test("[E185] a monotonic read returns the version already seen, or fails", () => {
     const { pod, ann } = written(["monotonic-reads"]);
     expect(ann.ask("mumbai", get("x"))).toMatchObject({ value: "A" });
     pod.partition(["mumbai"], ["pune", "delhi"]);
@@ -191,7 +191,7 @@ describe("[E185] sessions and quorums", () => {
     expect(pod.outcomes.get(id)).toMatchObject({ status: "fail", error: "STALE" });
   });
 
-  test("[E185] a key that no owner holds any more was deleted and forgotten: that is an answer", () => {
+  test("[E185] a key that no owner holds reads as deleted", () => {
     const { pod, ann } = written(["read-your-writes"]);
     ann.ask("mumbai", { f: "delete", key: "x" });
     pod.configure({ repair: { ...repair, antiEntropyMs: 500 } });

@@ -74,7 +74,7 @@ test("[E3] a restart recovers what was on disk, and only that", () => {
   expect(world.snapshot("pune").dataDigest).toBe(world.snapshot("mumbai").dataDigest);
 });
 
-test("[E4] a restarted primary is not primary by memory: it waits for an epoch of its own", () => {
+test("[E4] a restarted primary waits for a new epoch", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   world.crash("mumbai");
@@ -85,7 +85,7 @@ test("[E4] a restarted primary is not primary by memory: it waits for an epoch o
     status: "fail",
     error: "NO_LEASE",
   });
-  // Not even a newer view of the old epoch revives the reign.
+  // A newer view of the old epoch does not restore the role either.
   world.change({ reason: "The operator changed an axis." });
   world.settle();
   expect(world.snapshot("mumbai").role).toBe("fenced");
@@ -158,7 +158,7 @@ test("[E10] only the highest view counts, and it is journalled", () => {
   });
 });
 
-test("[E11] heartbeats: at the start, at a view, at a new role, and in time, with the end of what is flushed", () => {
+test("[E11] heartbeats carry the flushed position and are sent on start, view, role change and timer", () => {
   const beats: number[] = [];
   const world = createWorld(
     ["mumbai", "pune"],
@@ -244,7 +244,7 @@ test("[E13] draining refuses writes and is reported once everything accepted is 
   expect(world.lastBeat.get(site("mumbai"))).toMatchObject({ viewNumber: number, position: { lsn: 1 } });
 });
 
-test("[E14] one writer becomes many and back: the seed keeps its data, the others copy it", () => {
+test("[E14] switching to active-active and back keeps the seed's data and syncs the others", () => {
   const world = createWorld(["mumbai", "pune", "delhi"]);
   world.settle();
   world.client("mumbai", put("x", "A"));
@@ -275,7 +275,7 @@ test("[E14] one writer becomes many and back: the seed keeps its data, the other
   expect(world.hosts().map(({ name }) => world.snapshot(name).keys)).toEqual([{}, {}, {}]);
 });
 
-test("[E14] a site that is asked for a copy before its own view has come gives it then", () => {
+test("[E14] an early snapshot request is answered once the view arrives", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   world.client("mumbai", put("x", "A"));
@@ -343,7 +343,7 @@ test("[E16] under `single` the other sites show nothing and forward", () => {
   expect(world.snapshot("pune").keys).toHaveProperty("x");
 });
 
-test("[E14] an engine is plain and silent until it hears of a view", () => {
+test("[E14] an engine is idle until its first view", () => {
   const engine = createEngine({ site: site("mumbai"), index: 0, seed: 1, incarnation: 1 });
   const now = { mono: 0, wall: 0 };
   const inputs: EngineInput[] = [

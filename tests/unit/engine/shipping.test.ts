@@ -36,7 +36,7 @@ test("[E40] a replica that comes late follows from the end of its own log", () =
   expect(digests(world).size).toBe(1);
 });
 
-test("[E40] a site whose own reign stayed empty finds its place in the next one's history", () => {
+test("[E40] a former primary that wrote nothing follows its successor", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   world.client("mumbai", put("x", "common"));
@@ -60,7 +60,7 @@ test("[E40] a site whose own reign stayed empty finds its place in the next one'
   expect(digests(world).size).toBe(1);
 });
 
-test("[E41] loss, repetition and reordering cost time and nothing else", () => {
+test("[E41] loss, duplication and reordering only cause delay", () => {
   const world = createWorld(["mumbai", "pune", "delhi"]);
   world.settle();
   let n = 0;
@@ -86,7 +86,7 @@ test("[E41] loss, repetition and reordering cost time and nothing else", () => {
   expect(world.trace.filter(({ event }) => event.kind === "apply")).toHaveLength(600);
 });
 
-test("[E41] unanswered entries are repeated, longer and longer apart, and a link that comes up resumes at once", () => {
+test("[E41] entries are retransmitted with backoff, and at once when a link comes up", () => {
   const times: number[] = [];
   const world = createWorld(
     ["mumbai", "pune"],
@@ -112,7 +112,7 @@ test("[E41] unanswered entries are repeated, longer and longer apart, and a link
   expect(world.snapshot("pune").position.lsn).toBe(1);
 });
 
-test("[E42] messages stay small and few: 64 entries, 40 KB, eight of them unanswered", () => {
+test("[E42] messages are limited to 64 entries and 40 KB, with eight in flight", () => {
   const sizes: { entries: number; bytes: number }[] = [];
   const utf8 = new TextEncoder();
   const world = createWorld(
@@ -148,7 +148,7 @@ test("[E42] messages stay small and few: 64 entries, 40 KB, eight of them unansw
   expect(sizes.some(({ entries, bytes }) => entries === 2 && bytes > 30_000)).toBe(true);
 });
 
-test("[E43] a replica appends only what follows, and acknowledges what is flushed", () => {
+test("[E43] a replica appends only contiguous entries and acknowledges flushed ones", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.advance(500);
   world.client("mumbai", put("x", "A"));
@@ -167,7 +167,7 @@ test("[E43] a replica appends only what follows, and acknowledges what is flushe
   expect(world.snapshot("pune").keys).toMatchObject({ x: { value: "A" } });
 });
 
-test("[E44] a replica behind the primary's base gets a copy, and the entries after it", () => {
+test("[E44] a replica behind the primary's base gets a snapshot and the later entries", () => {
   const copies: SiteMessageOf<"copy">[] = [];
   const world = createWorld(
     ["mumbai", "pune"],
@@ -258,7 +258,7 @@ test("[E50] a replica that was ahead of the new primary rewinds too", () => {
   expect(world.snapshot("delhi")).toMatchObject({ keys: {}, discarded: [{ opId: id, acknowledged: false }] });
 });
 
-test("[E51] a repeated order to rewind cuts nothing that has come since", () => {
+test("[E51] a duplicate rewind message truncates no newer entries", () => {
   const orders: SiteMessageOf<"diverged">[] = [];
   const world = createWorld(
     ["mumbai", "pune"],
@@ -288,7 +288,7 @@ test("[E51] a repeated order to rewind cuts nothing that has come since", () => 
   expect(world.snapshot("mumbai")).toEqual(before);
 });
 
-test("[E52] a site that starts from a copy lists what it held and the copy lacks", () => {
+test("[E52] a full sync lists local writes missing from the snapshot", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   world.client("mumbai", put("x", "common"));
@@ -310,7 +310,7 @@ test("[E52] a site that starts from a copy lists what it held and the copy lacks
   expect(world.snapshot("mumbai").discarded).toMatchObject([{ opId: lost }]);
 });
 
-test("[E42] at the beginning of a reign a long log that a replica holds already is not on its way", () => {
+test("[E42] a new primary does not count entries a replica already holds as in flight", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   for (let round = 0; round < 10; round += 1) {

@@ -69,7 +69,7 @@ test("[E93] a cold standby that is promoted restores for 8 s and replays 200 wri
   expect(world.snapshot("pune").keys).toHaveProperty("x");
 });
 
-test("[E93] a primary that returns to its own reign restores nothing: its data is where it was", () => {
+test("[E93] a primary that succeeds itself needs no restore", () => {
   const world = createWorld(["mumbai", "pune"], { standby: "cold" });
   world.settle();
   world.client("mumbai", put("x", "A"));
@@ -114,7 +114,7 @@ test("[E95] a slow replica that is promoted applies all it has received before i
   expect(world.outcome(id)?.status).toBe("ok");
 });
 
-test("[E94] the pace can be lifted at any time, and what waited is shown at once", () => {
+test("[E94] lifting the rate limit applies the backlog at once", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.settle();
   world.input("pune", { type: "condition", applyPerSec: 0.1 });
@@ -125,8 +125,8 @@ test("[E94] the pace can be lifted at any time, and what waited is shown at once
   expect(world.snapshot("pune").keys).toHaveProperty("x");
 });
 
-test("[E94] a change of pace at the primary shows and acknowledges nothing that waits for a standby", () => {
-  // Found by the property of `sync any`: a slowed primary acknowledged a write that only its own disk held.
+test("[E94] a rate change at the primary neither exposes nor acknowledges unreplicated writes", () => {
+  // Regression: a throttled primary must not acknowledge a write held only on its own disk.
   const world = createWorld(["mumbai", "pune"], { ack: "sync" });
   world.advance(1000);
   world.cut("mumbai", "pune");
@@ -141,7 +141,7 @@ test("[E94] a change of pace at the primary shows and acknowledges nothing that 
   expect(world.outcome(id)?.status).toBe("ok");
 });
 
-test("[E98] a replica that cannot keep up takes no more than half a log ahead of its readers", () => {
+test("[E98] a replica's apply backlog is limited to half the log", () => {
   const world = createWorld(["mumbai", "pune"]);
   world.advance(1000);
   world.input("pune", { type: "condition", applyPerSec: 0.1 });
@@ -156,7 +156,7 @@ test("[E98] a replica that cannot keep up takes no more than half a log ahead of
   expect(world.snapshot("pune").dataDigest).toBe(world.snapshot("mumbai").dataDigest);
 });
 
-test("[E96] lease-tick: what waited for a stopped primary is acknowledged by it as by a zombie; lease-request refuses (A14)", () => {
+test("[E96] a resumed primary acknowledges queued writes under lease-tick, but not lease-request (A14)", () => {
   const statuses = (["lease-tick", "lease-request"] as const).map((level) => {
     const world = createWorld(["mumbai", "pune"], { fencing: [level] });
     world.advance(1500);

@@ -25,7 +25,7 @@ type Waiting = {
   readonly replace: boolean;
 };
 
-/** One engine with its disk and timers. Everything is in the open for tests to look at. */
+/** One engine with its disk and timers. */
 type Host = {
   readonly name: SiteId;
   engine: Engine | null;
@@ -44,7 +44,7 @@ export type Watch = {
   readonly onLost?: (sent: Sent) => void;
 };
 
-/** N engines, their disks, a network that can lose messages, and a coordinator that does as it is told. */
+/** N engines with simulated disks, a lossy network and a scripted coordinator. */
 export type World = ReturnType<typeof createWorld>;
 
 export function createWorld(names: readonly string[], cluster: Partial<Cluster> = {}, watch: Watch = {}) {
@@ -156,7 +156,7 @@ export function createWorld(names: readonly string[], cluster: Partial<Cluster> 
     input(host(next.to), { type: "coordination", message: next.message });
   }
 
-  /** Everything that needs no time: coordination, disks, messages, until nothing is left. */
+  /** Drains coordination, disks and messages without advancing time. */
   function settle(): void {
     for (let round = 0; round < 100_000; round += 1) {
       if (coordination.length > 0) deliverCoordination();
@@ -236,7 +236,7 @@ export function createWorld(names: readonly string[], cluster: Partial<Cluster> 
     silence: (silent: boolean) => {
       coordinatorSilent = silent;
     },
-    /** Time passes and nobody notices, as in a frozen tab: no timer runs, no message is handled. */
+    /** Advances the clock without running timers or messages, as in a frozen tab. */
     freeze(ms: number): void {
       mono += ms;
     },
@@ -247,7 +247,7 @@ export function createWorld(names: readonly string[], cluster: Partial<Cluster> 
       while (fireNext(until)) between();
       mono = until;
     },
-    /** A client's operation; its id. Nothing is delivered yet. */
+    /** Starts a client operation and returns its id, without delivering messages. */
     client(name: string, op: Operation, opId?: string, deadlineMs = 5000, token?: SessionToken): OpId {
       operations += 1;
       const seen = token === undefined ? {} : { token };
@@ -269,7 +269,7 @@ export function createWorld(names: readonly string[], cluster: Partial<Cluster> 
       cuts.delete(`${a}>${b}`);
       cuts.delete(`${b}>${a}`);
     },
-    /** A new view; naming a primary begins a reign in a new epoch unless `epoch` says otherwise. */
+    /** Issues a view. Naming a primary starts a new epoch unless `epoch` is given. */
     change(change: Partial<View>): View {
       const epoch =
         change.epoch ??
@@ -285,7 +285,7 @@ export function createWorld(names: readonly string[], cluster: Partial<Cluster> 
       }
       return view;
     },
-    /** The coordinator tells one site the present view again, as it does when a heartbeat names an older one. */
+    /** Resends the current view to one site. */
     tell(name: string): void {
       coordination.push({ to: site(name), message: { type: "view", view } });
     },
@@ -293,7 +293,7 @@ export function createWorld(names: readonly string[], cluster: Partial<Cluster> 
       const at = host(name);
       at.engine = null;
       at.writing = [];
-      // Its connection to the coordinator dies with it, and what was on the way along it.
+      // In-flight coordinator messages are lost with the connection.
       coordination.splice(0, coordination.length, ...coordination.filter(({ to }) => to !== at.name));
       if (disk === "lost") at.disk = [];
     },
