@@ -7,14 +7,14 @@ import { change, cluster, logs, promotedAt, propose, records, runningPod, views 
 const notes = (pod: TestPod) => records(pod, "note").map(({ text }) => text);
 const reasons = (pod: TestPod) => views(pod).map(({ view }) => view.reason);
 
-test("every preset has axes of its own, so that a cluster's axes tell its name", () => {
+test("each preset is uniquely identified by its settings", () => {
   expect(presets.map(({ name }) => presetOf(cluster({ preset: name })))).toEqual(
     presets.map(({ name }) => name),
   );
   expect(presetOf(cluster({ preset: "yjs", route: "gslb" }))).toBeNull();
 });
 
-test("[C102] another acknowledgement is another epoch: same primary, same data, nobody recorded", () => {
+test("[C102] changing ack starts a new epoch with the same primary and data and an empty sync set", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   propose(pod, "pune");
   expect(pod.memory().syncSet).toEqual(["pune"]);
@@ -31,7 +31,7 @@ test("[C102] another acknowledgement is another epoch: same primary, same data, 
   expect(pod.life("mumbai").leaseUntil).toBeGreaterThan(pod.now());
 });
 
-test("[C102] the drain waits for what is under way, and for two heartbeats at most", () => {
+test("[C102] the drain waits at most two heartbeats for in-flight writes", () => {
   const pod = runningPod();
   logs(pod, { mumbai: [1, 5] });
   pod.life("mumbai").appliedLsn = 4;
@@ -49,7 +49,7 @@ test("[C102] the drain waits for what is under way, and for two heartbeats at mo
   expect(promotedAt(pod) - asked).toBe(2000);
 });
 
-test("[C60] [C102] between two presets even a route is an epoch; by itself it is tuning", () => {
+test("[C60] [C102] a route change is tuning, but a preset switch starts a new epoch", () => {
   const pod = runningPod({ preset: "yjs" });
   change(pod, { route: "gslb" });
   expect(pod.view()).toMatchObject({ epoch: 1, phase: "serving", cluster: { route: "gslb" } });
@@ -60,7 +60,7 @@ test("[C60] [C102] between two presets even a route is an epoch; by itself it is
   expect(pod.view()).toMatchObject({ epoch: 2, phase: "serving", generation: 0, seed: null });
 });
 
-test("[C103] a primary that does not report the pause keeps its epoch, and the change is given up", () => {
+test("[C103] the change is aborted if the primary does not confirm the pause", () => {
   const pod = runningPod({ failover: "manual" });
   pod.life("mumbai").frozen = true;
   change(pod, { ack: "sync" });
@@ -70,7 +70,7 @@ test("[C103] a primary that does not report the pause keeps its epoch, and the c
   expect(pod.view().reason).toBe("The change is given up: Mumbai did not pause its writes in time.");
 });
 
-test("[C103] a reign that ends meanwhile ends the change, and the rules of before choose the successor", () => {
+test("[C103] losing the primary aborts the change, and the old settings choose the successor", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   propose(pod, "delhi");
   logs(pod, { mumbai: [1, 5], pune: [1, 9], delhi: [1, 5] });
@@ -82,7 +82,7 @@ test("[C103] a reign that ends meanwhile ends the change, and the rules of befor
   expect(pod.view()).toMatchObject({ primary: "delhi", epoch: 2, cluster: { ack: "sync" } });
 });
 
-test("[C103] without a living primary the change is made at once, and the next reign is of a higher epoch", () => {
+test("[C103] without a live primary the change applies at once and the next epoch is higher", () => {
   const pod = runningPod({ failover: "manual" });
   logs(pod, { mumbai: [1, 5], pune: [1, 5], delhi: [1, 4] });
   pod.crash("mumbai");
@@ -96,7 +96,7 @@ test("[C103] without a living primary the change is made at once, and the next r
   );
 });
 
-test("[C53] [C103] while nobody reigns a recorded set outlives a change that leaves its meaning alone", () => {
+test("[C53] [C103] in a vacant view the sync set survives a change that keeps its guarantee", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   propose(pod, "delhi");
   for (const site of ["delhi", "mumbai"]) pod.crash(site);
@@ -108,7 +108,7 @@ test("[C53] [C103] while nobody reigns a recorded set outlives a change that lea
   expect(pod.memory().syncSet).toEqual([]);
 });
 
-test("[C104] where the sites number the epochs the view only says above which", () => {
+test("[C104] when sites number epochs, the view gives only a lower bound", () => {
   const pod = runningPod({ preset: "etcd-raft" });
   pod.life("pune").claim = 4;
   pod.life("mumbai").claim = 3;
@@ -120,7 +120,7 @@ test("[C104] where the sites number the epochs the view only says above which", 
   expect(pod.view()).toMatchObject({ phase: "serving", epoch: 3, generation: 0, change: { above: 4 } });
 });
 
-test("[C81] [C105] the primary's next reign is repeated, and the first one says what was changed", () => {
+test("[C81] [C105] the view mirrors each new epoch and describes the change in the first", () => {
   const pod = runningPod({ preset: "keepalived-pair" });
   pod.life("mumbai").claim = 1;
   pod.life("mumbai").role = "primary";
@@ -139,7 +139,7 @@ test("[C81] [C105] the primary's next reign is repeated, and the first one says 
   ]);
 });
 
-test("[C105] a preset is named from and to, settings of nobody's by their axes", () => {
+test("[C105] a change is described by preset names, or else by the changed settings", () => {
   const pod = runningPod({ preset: "postgres-async" });
   for (const patch of [{ preset: "postgres-sync" }, { sync: { count: 2 } }, { preset: "single" }]) {
     change(pod, patch);
@@ -155,7 +155,7 @@ test("[C105] a preset is named from and to, settings of nobody's by their axes",
   ]);
 });
 
-test("[C101] Raft, monitors and peers number epochs apart: between them everybody begins anew", () => {
+test("[C101] switching between Raft, monitors and peers starts a new generation", () => {
   const pod = createPod({ sites: ["mumbai", "pune", "delhi"], cluster: cluster({ preset: "etcd-raft" }) });
   for (const site of ["mumbai", "pune", "delhi"]) pod.join(site);
   pod.life("pune").claim = 7;
@@ -169,7 +169,7 @@ test("[C101] Raft, monitors and peers number epochs apart: between them everybod
   }
 });
 
-test("[C101] other voters begin anew from one copy: a majority of theirs need not meet one of before", () => {
+test("[C101] changing the voter set starts a new generation", () => {
   const pod = runningPod({ preset: "etcd-raft" }, ["mumbai", "pune", "delhi", "lima", "oslo"]);
   pod.life("delhi").claim = 4;
   for (const [patch, generation] of [
@@ -187,7 +187,7 @@ test("[C101] other voters begin anew from one copy: a majority of theirs need no
   }
 });
 
-test("[M85] to forget deletions in time, or no longer, begins anew from one copy; another time does not", () => {
+test("[M85] toggling tombstone expiry starts a new generation; changing its duration does not", () => {
   const pod = runningPod({ mode: "active-active" });
   for (const [tombstoneMs, generation] of [
     ["keep", 0],

@@ -6,7 +6,7 @@ import { change, logs, promotedAt, propose, records, runningPod, statusOf } from
 const city = (site: string) => site as SiteId;
 const notes = (pod: TestPod) => records(pod, "note").map(({ text }) => text);
 
-/** A site says that it leads, or that it does not. */
+/** Sets the role and epoch that a site reports. */
 function claim(pod: TestPod, site: string, epoch: number | null, role: "primary" | "replica" = "primary") {
   const life = pod.life(site);
   life.claim = epoch;
@@ -14,12 +14,12 @@ function claim(pod: TestPod, site: string, epoch: number | null, role: "primary"
   pod.run(1000);
 }
 
-/** Every replica says how its stream is. */
+/** Sets the stream health that these replicas report. */
 function streams(pod: TestPod, from: string, ok: boolean, ...sites: readonly string[]): void {
   for (const site of sites) pod.life(site).upstream = { site: city(from), ok };
 }
 
-test("[C80] where the sites decide nobody is promoted and no lease is granted", () => {
+test("[C80] the coordinator neither promotes nor grants leases when sites elect the primary", () => {
   const pod = runningPod({ preset: "redis-sentinel" });
   pod.run(10_000);
   expect(pod.view()).toMatchObject({ epoch: 0, primary: null });
@@ -32,7 +32,7 @@ test("[C80] where the sites decide nobody is promoted and no lease is granted", 
   expect(pod.refused()).toContain("decide among themselves");
 });
 
-test("[C81] the highest claim counts, and a tie is said", () => {
+test("[C81] the claim with the highest epoch wins, and a tie is noted", () => {
   const pod = runningPod({ preset: "keepalived-pair" });
   claim(pod, "mumbai", 1);
   claim(pod, "pune", 1);
@@ -44,7 +44,7 @@ test("[C81] the highest claim counts, and a tie is said", () => {
   expect(pod.view()).toMatchObject({ epoch: 2, primary: "pune" });
 });
 
-test("[C82] silence takes no claim back; another word, a goodbye or a new life does", () => {
+test("[C82] a role change, release or restart withdraws a claim; silence does not", () => {
   const pod = runningPod({ preset: "redis-sentinel" });
   claim(pod, "pune", 1);
   pod.life("pune").cut = true;
@@ -60,7 +60,7 @@ test("[C82] silence takes no claim back; another word, a goodbye or a new life d
   expect(pod.view()).toMatchObject({ epoch: 2, primary: null });
 });
 
-test("[C101] a change of who decides drains and begins anew; an unpausable primary stops it", () => {
+test("[C101] changing the authority drains and starts a generation, unless the primary does not pause", () => {
   const pod = runningPod();
   const { epoch, generation } = pod.view();
   change(pod, { failover: "votes", fencing: [], detector: { kind: "fixed" } });
@@ -75,7 +75,7 @@ test("[C101] a change of who decides drains and begins anew; an unpausable prima
   expect(pod.view().reason).toContain("did not pause its writes in time");
 });
 
-test.each(["etcd-raft", "redis-sentinel"])("[C63] %s is emptied although its primary is late", (preset) => {
+test.each(["etcd-raft", "redis-sentinel"])("[C63] %s is reset even if its primary is late", (preset) => {
   const pod = runningPod({ preset });
   claim(pod, "pune", 5);
   pod.life("pune").frozen = true;
@@ -84,7 +84,7 @@ test.each(["etcd-raft", "redis-sentinel"])("[C63] %s is emptied although its pri
   expect(pod.view()).toMatchObject({ phase: "serving", generation: 1, epoch: 6, primary: null, seed: null });
 });
 
-test("[C61] [C101] a primary that is late when a change is ordered has the whole drain to pause", () => {
+test("[C61] [C101] a slow primary has the full drain timeout to pause", () => {
   const pod = runningPod({ preset: "etcd-raft" });
   claim(pod, "pune", 5);
   pod.life("pune").frozen = true;
@@ -98,7 +98,7 @@ test("[C61] [C101] a primary that is late when a change is ordered has the whole
   expect(pod.view()).toMatchObject({ phase: "serving", generation: 1, cluster: { mode: "active-active" } });
 });
 
-test("[C83] a healthy primary whose store lost its majority is not renewed, and nobody takes over", () => {
+test("[C83] without a lease store majority there is no renewal and no failover", () => {
   const pod = runningPod({ store: { members: ["mumbai", "pune", "delhi"].map(city), failsafe: false } });
   pod.run(1000);
   pod.crash("pune");
@@ -113,7 +113,7 @@ test("[C83] a healthy primary whose store lost its majority is not renewed, and 
   expect(pod.life("mumbai").leaseUntil).toBeGreaterThan(pod.now());
 });
 
-test("[C84] failsafe keeps the primary while all other members confirm it, and not one fewer", () => {
+test("[C84] failsafe keeps the primary only while every other member confirms it", () => {
   const members = ["mumbai", "pune", "delhi"].map(city);
   const pod = runningPod({ store: { members, failsafe: true } });
   const mumbai = pod.life("mumbai");
@@ -138,7 +138,7 @@ const topology = {
   detector: { kind: "topology", heartbeatMs: 1000, timeoutMs: 3000 },
 } as const;
 
-test("[C85] an unreachable primary whose replicas replicate is left alone; a broken one is replaced", () => {
+test("[C85] an unreachable primary is replaced only if its replicas report broken streams", () => {
   const pod = runningPod({ ...topology, fencing: ["epoch"] });
   logs(pod, { pune: [1, 4], delhi: [1, 6] });
   streams(pod, "mumbai", true, "pune", "delhi");
@@ -154,7 +154,7 @@ test("[C85] an unreachable primary whose replicas replicate is left alone; a bro
   expect(pod.view()).toMatchObject({ epoch: 2, primary: "delhi" });
 });
 
-test("[C86] orphans of a dead intermediate stream from the one above it", () => {
+test("[C86] replicas of a dead intermediate are reparented to its upstream", () => {
   const tree = { pune: city("mumbai"), delhi: city("pune") };
   const pod = runningPod({ ...topology, fencing: ["epoch"], upstream: tree });
   streams(pod, "pune", false, "delhi");
@@ -181,7 +181,7 @@ test("[C87] no second automatic recovery within a minute", () => {
   expect(pod.view()).toMatchObject({ epoch: 3, primary: "delhi" });
 });
 
-test("[C87] what another decider did before does not count", () => {
+test("[C87] anti-flapping ignores recoveries by a previous decider", () => {
   const pod = runningPod({ failover: "lease" });
   pod.crash("mumbai");
   pod.run(4000);
@@ -194,7 +194,7 @@ test("[C87] what another decider did before does not count", () => {
   expect(pod.view()).toMatchObject({ epoch: 4, primary: "delhi" });
 });
 
-test("[C88] what an invalid replica holds beyond the winner is counted lost", () => {
+test("[C88] an ineligible replica's extra writes are counted as lost", () => {
   const pod = runningPod({ ...topology, fencing: ["epoch"] });
   logs(pod, { pune: [1, 9], delhi: [1, 6] });
   pod.life("pune").role = "rebuilding";
@@ -207,7 +207,7 @@ test("[C88] what an invalid replica holds beyond the winner is counted lost", ()
 
 const managed = { preset: "rds-multi-az-cluster" } as const;
 
-test("[C89] no proof, no promotion; the proof is asked for again every second", () => {
+test("[C89] promotion waits for fencing, which is retried every second", () => {
   const pod = runningPod({ fencing: ["lease-request", "epoch", "stonith"] });
   pod.life("mumbai").cut = true;
   pod.run(20_000);
@@ -222,7 +222,7 @@ test("[C89] no proof, no promotion; the proof is asked for again every second", 
   expect(pod.view()).toMatchObject({ epoch: 2, primary: "pune" });
 });
 
-test("[C89] an orderly handover needs nobody to be stopped", () => {
+test("[C89] a switchover needs no fencing", () => {
   const pod = runningPod({ fencing: ["lease-request", "epoch", "stonith"] });
   pod.promote("delhi");
   pod.run(500);
@@ -230,7 +230,7 @@ test("[C89] an orderly handover needs nobody to be stopped", () => {
   expect(pod.fences()).toEqual([]);
 });
 
-test("[C90] the proof ends the lease of the life it names, and no other", () => {
+test("[C90] fencing ends only the named incarnation's lease", () => {
   const pod = runningPod({ fencing: ["lease-request", "epoch", "stonith"] });
   pod.run(900);
   pod.life("mumbai").frozen = true;
@@ -266,7 +266,7 @@ test("[C119] a provider notices a lost disk no sooner than a silent site", () =>
   expect(promotedAt(pod)).toBeGreaterThanOrEqual(lostMs + 3000);
 });
 
-test("[C91] managed readers apply what they hold before one of them is promoted", () => {
+test("[C91] managed readers apply their backlog before a promotion", () => {
   const pod = runningPod(managed);
   logs(pod, { pune: [1, 9], delhi: [1, 9] });
   propose(pod, "pune", "delhi");
@@ -283,7 +283,7 @@ test("[C91] managed readers apply what they hold before one of them is promoted"
   expect(pod.view()).toMatchObject({ epoch: 2, primary: "pune" });
 });
 
-test("[C92] the preferred primary takes over again once it keeps up, in an orderly way", () => {
+test("[C92] the preferred primary fails back by switchover once it keeps up", () => {
   const pod = runningPod({ failback: "preempt" });
   pod.close("mumbai");
   pod.run(100);
@@ -298,13 +298,13 @@ test("[C92] the preferred primary takes over again once it keeps up, in an order
   expect(promotedAt(pod)).toBeGreaterThanOrEqual(failed + 6000);
 });
 
-test("[C92] under steady writes a copy keeps up though it never reports all that its primary has", () => {
+test("[C92] under steady writes a slightly lagging replica counts as keeping up", () => {
   const pod = runningPod({ failback: "preempt" });
   pod.close("mumbai");
   pod.run(100);
   pod.join("mumbai");
   streams(pod, "pune", true, "mumbai");
-  // Its beat always comes just before the primary's, and tells of what it held a moment before that.
+  // The replica's heartbeat always precedes the primary's and reports a slightly older position.
   for (let lsn = 10; lsn < 200 && pod.view().phase === "serving"; lsn += 1) {
     pod.life("pune").position = { epoch: 2, lsn };
     pod.life("mumbai").position = { epoch: 2, lsn: lsn - 13 };
@@ -313,7 +313,7 @@ test("[C92] under steady writes a copy keeps up though it never reports all that
   expect(pod.view().phase).toBe("draining");
 });
 
-test("[C92] a copy that falls behind has not kept up", () => {
+test("[C92] a replica that falls behind does not trigger failback", () => {
   const pod = runningPod({ failback: "preempt" });
   pod.close("mumbai");
   pod.run(100);
@@ -327,7 +327,7 @@ test("[C92] a copy that falls behind has not kept up", () => {
   expect(pod.view()).toMatchObject({ phase: "serving", primary: "pune" });
 });
 
-test("[C93] the operator's failback is orderly or nothing", () => {
+test("[C93] manual failback is a switchover or is refused", () => {
   const pod = runningPod({ failover: "manual" });
   pod.promote("pune");
   pod.run(500);
@@ -349,7 +349,7 @@ test("[C94] a replica is asked to rejoin, the primary is not", () => {
   expect(pod.refused()).toContain("is the primary");
 });
 
-test("[C99] by rule any a voter must be the furthest of enough voters that answer", () => {
+test("[C99] under rule any, a candidate must be the most advanced of enough responding voters", () => {
   const quorum = { ack: "sync", sync: { rule: "any", count: 1, strict: true } } as const;
   const pod = runningPod(quorum, ["mumbai", "pune", "delhi", "lima"]);
   logs(pod, { pune: [1, 5], delhi: [1, 8], lima: [1, 3] });

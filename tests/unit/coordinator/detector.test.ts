@@ -55,7 +55,7 @@ test("[C13] a heartbeat brings a dead site back, a reopened connection alone doe
   expect(statusOf(pod, "delhi")).toBe("alive");
 });
 
-test("[C14] after a pause of its own the coordinator convicts nobody and counts anew", () => {
+test("[C14] after its own pause the coordinator declares no site dead and restarts the timers", () => {
   const pod = runningPod();
   pod.life("delhi").cut = true;
   pod.run(1000);
@@ -69,11 +69,11 @@ test("[C14] after a pause of its own the coordinator convicts nobody and counts 
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 1 });
 });
 
-test("[C16] a server that is busy suspects itself: by how much it is late counts as nobody's silence", () => {
+test("[C16] a busy server's delay is deducted from every site's silence", () => {
   const pod = runningPod({ detector: { heartbeatMs: 1000, timeoutMs: 3000 } });
   pod.run(900);
   pod.life("delhi").cut = true;
-  // For four seconds it comes to look twice a second only, each time 400 ms late.
+  // For four seconds it ticks only twice a second, each time 400 ms late.
   for (let look = 0; look < 9; look += 1) pod.suspend(450);
   expect(trio.map((site) => statusOf(pod, site))).toEqual(["alive", "alive", "alive"]);
   expect(records(pod, "note").filter(({ text }) => text.includes("late itself"))).toHaveLength(1);
@@ -84,7 +84,7 @@ test("[C16] a server that is busy suspects itself: by how much it is late counts
   expect(statusOf(pod, "pune")).toBe("alive");
 });
 
-test("[C16] pauses of more than half a second, again and again, are told once and keep no dead site alive", () => {
+test("[C16] repeated pauses over half a second are noted once and do not mask a dead site", () => {
   const pod = runningPod({ detector: { heartbeatMs: 1000, timeoutMs: 3000 } });
   pod.run(900);
   pod.crash("delhi");
@@ -96,7 +96,7 @@ test("[C16] pauses of more than half a second, again and again, are told once an
   expect(records(pod, "note").filter(({ text }) => /was away|late itself/.test(text))).toHaveLength(1);
 });
 
-test("[C14] a pause does not raise the dead", () => {
+test("[C14] a coordinator pause does not revive dead sites", () => {
   const pod = runningPod();
   pod.crash("delhi");
   pod.run(4000);
@@ -105,7 +105,7 @@ test("[C14] a pause does not raise the dead", () => {
   expect(statusOf(pod, "delhi")).toBe("dead");
 });
 
-test("[C15] a free site is empty; after a restart only sites that matter are missed", () => {
+test("[C15] an unoccupied site is empty; a restart monitors only the last primary and sync set", () => {
   const pod = createPod({ sites: trio, cluster: cluster() });
   pod.join("mumbai");
   pod.run(5000);
@@ -117,7 +117,7 @@ test("[C15] a free site is empty; after a restart only sites that matter are mis
   expect(trio.map((site) => statusOf(pod, site))).toEqual(["dead", "empty", "empty"]);
 });
 
-test("[C5] every judgement is recorded with the evidence for it", () => {
+test("[C5] every status change is recorded with its evidence", () => {
   const pod = runningPod();
   pod.life("delhi").cut = true;
   pod.run(4000);

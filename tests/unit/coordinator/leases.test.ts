@@ -41,14 +41,14 @@ test("[C30] only the primary of the present epoch, in the promoted incarnation, 
   expect(renewals(pod, "mumbai")).toBe(before);
 });
 
-test("[C31] the holder's lease is half a second shorter than the coordinator's patience", () => {
+test("[C31] the holder's lease is 500 ms shorter than the coordinator's timeout", () => {
   const pod = runningPod({ detector: { heartbeatMs: 1000, timeoutMs: 4000 } });
   const { leaseUntil, sent } = pod.life("mumbai");
   expect(leaseUntil).toBe(0 + 4000 - 500);
   expect(sent.size).toBe(0);
 });
 
-test("[C32] nobody is promoted before the timeout after the last renewal, however dead the primary looks", () => {
+test("[C32] promotion waits a full timeout after the last renewal", () => {
   const pod = runningPod();
   pod.run(2900);
   const lastRenewal = 3000;
@@ -73,7 +73,7 @@ test("[C32] a shorter timeout does not shorten a lease that was granted before",
   expect(pod.view()).toMatchObject({ primary: "pune", epoch: 2 });
 });
 
-test("[C33] a release of the present reign is proof: the next reign begins at once", () => {
+test("[C33] a release by the current primary allows immediate promotion", () => {
   const pod = runningPod();
   pod.run(900);
   pod.close("mumbai");
@@ -94,7 +94,7 @@ test("[C33] a release of another incarnation, another epoch or another site ends
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 1 });
 });
 
-test("[C34] a primary that has obeyed the vacant view has stepped down; one that has not is waited for", () => {
+test("[C34] a primary's lease ends early only once it reports the vacant view", () => {
   const pod = runningPod();
   pod.run(900);
   pod.promote("delhi");
@@ -114,7 +114,7 @@ test("[C34] a primary that has obeyed the vacant view has stepped down; one that
   expect(promotedAt(pod)).toBeGreaterThanOrEqual(lastRenewal + 3000);
 });
 
-test("[C35] a site that is alone reigns again as soon as it is back", () => {
+test("[C35] a sole member is promoted as soon as it restarts", () => {
   const pod = runningPod({ mode: "single" }, ["lima"]);
   pod.crash("lima");
   pod.run(200);
@@ -157,7 +157,7 @@ test("[C36] a lease granted under an older, longer timeout outlasts the change a
   expect(promotedAt(pod)).toBeGreaterThan(granted);
 });
 
-test("[C20] what an older life says, what comes late, and what follows a goodbye is ignored", () => {
+test("[C20] messages from old incarnations, out of order or after a release are ignored", () => {
   const pod = runningPod();
   logs(pod, { pune: [1, 4] });
   const position = () => pod.snapshot().sites.find(({ site }) => site === "pune")?.position;
@@ -173,7 +173,7 @@ test("[C20] what an older life says, what comes late, and what follows a goodbye
   expect(statusOf(pod, "pune")).toBe("suspect");
 });
 
-test("[C21] nobody believes an epoch, view or generation that was never given out", () => {
+test("[C21] reports of an epoch, view or generation never issued are ignored", () => {
   const pod = runningPod();
   const lies: Partial<Heartbeat>[] = [
     { epoch: 9 },
@@ -193,7 +193,7 @@ test("[C21] nobody believes an epoch, view or generation that was never given ou
   expect(pod.view()).toMatchObject({ primary: "pune", epoch: 2 });
 });
 
-test("[C2] [C3] [C5] numbers and epochs rise, and what is persisted is what was said", () => {
+test("[C2] [C3] [C5] view numbers and epochs increase, and persisted views match published ones", () => {
   const pod = runningPod();
   pod.close("mumbai");
   pod.run(500);

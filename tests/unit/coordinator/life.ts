@@ -5,7 +5,7 @@ import type { SiteId } from "../../../lib/protocol/ids";
 import type { Position } from "../../../lib/protocol/position";
 import type { View } from "../../../lib/protocol/view";
 
-/** One life of a site, which obeys the coordinator as an engine does but replicates nothing by itself. */
+/** One incarnation of a fake site. It speaks the coordination protocol but replicates nothing. */
 export type Life = {
   readonly site: SiteId;
   readonly incarnation: number;
@@ -14,7 +14,7 @@ export type Life = {
   /** Frozen: handles nothing, sends nothing, and its lease runs on. */
   frozen: boolean;
   gone: boolean;
-  /** True once the coordinator has been told that it connected. */
+  /** True once the coordinator knows of the connection. */
   told: boolean;
   view: View | null;
   beat: number;
@@ -22,9 +22,9 @@ export type Life = {
   /** When each unanswered beat was sent, and in which epoch. */
   readonly sent: Map<number, { readonly mono: number; readonly epoch: number }>;
   leaseUntil: number;
-  /** Every lease it ever held, by its own arithmetic. */
+  /** Every lease it has held, by its own clock. */
   readonly leases: { readonly from: number; until: number }[];
-  /** Every view it obeyed: when, and whom it named. */
+  /** Every view it applied: the time and the primary. */
   readonly obeyed: { readonly at: number; readonly primary: SiteId | null }[];
   /** What arrived while it was frozen. */
   readonly inbox: CoordinatorToSite[];
@@ -32,14 +32,14 @@ export type Life = {
   released: boolean;
   position: Position;
   seenDigest: string;
-  /** Null follows the view. */
+  /** Null means the view's generation. */
   generation: number | null;
   syncSet: readonly SiteId[];
   /** What the coordinator last echoed. */
   echoed: readonly SiteId[];
   role: Heartbeat["role"];
   hidden: boolean;
-  /** Null has applied everything it holds. */
+  /** Null means fully applied. */
   appliedLsn: number | null;
   upstream: Heartbeat["upstream"];
   peers: Heartbeat["peers"];
@@ -49,7 +49,7 @@ export type Life = {
   claim: number | null;
 };
 
-/** The next life of a site, with the disk of the former one. */
+/** Creates the next incarnation, with the previous one's disk. */
 export function createLife(site: SiteId, former: Life | undefined): Life {
   return {
     site,
@@ -82,7 +82,7 @@ export function createLife(site: SiteId, former: Life | undefined): Life {
   };
 }
 
-/** Takes a view if it is newer than the one in force; false when it is not. */
+/** Applies a view. Returns false if it is not newer. */
 export function obey(life: Life, view: View, now: number): boolean {
   if (life.view !== null && view.number <= life.view.number) return false;
   if (life.view?.epoch !== view.epoch || life.view.primary !== view.primary) dropLease(life, now);
@@ -93,13 +93,13 @@ export function obey(life: Life, view: View, now: number): boolean {
   return true;
 }
 
-/** Where the sites decide, the view only repeats what they say, so it tells no site what to be. */
+/** Where sites elect the primary, the view does not assign roles. */
 function roleAfter({ site, role }: Life, view: View, wasDecided: boolean): Heartbeat["role"] {
   if (role === "rebuilding" || (isDecidedBySites(view.cluster) && wasDecided)) return role;
   return view.primary === site && !isDecidedBySites(view.cluster) ? "primary" : "replica";
 }
 
-/** Takes the answer to a heartbeat: a lease counts from when the beat was sent, in the same reign only. */
+/** Handles a heartbeat reply. A lease counts from the send time, within the same epoch only. */
 export function takeReply(
   life: Life,
   reply: Extract<CoordinatorToSite, { type: "beat-reply" }>,
@@ -120,7 +120,6 @@ export function dropLease(life: Life, now: number): void {
   for (const lease of life.leases) lease.until = Math.min(lease.until, now);
 }
 
-/** The heartbeat this life would send now. */
 export function heartbeatOf(life: Life, view: View, now: number): Heartbeat {
   return {
     type: "heartbeat",

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { createPod } from "./pod";
 import { change, cluster, logs, promotedAt, records, runningPod, statusOf, trio, views } from "./stories";
 
-test("[C60] a change of pace keeps the reign, and no count of silence started under the old pace convicts", () => {
+test("[C60] a timing change keeps the epoch and restarts the silence timers", () => {
   const pod = runningPod({ detector: { heartbeatMs: 5000, timeoutMs: 20_000 } });
   pod.run(4000);
   pod.life("delhi").cut = true;
@@ -46,7 +46,7 @@ test("[C61] a change of mode waits until every replica holds what the primary ho
   });
 });
 
-test("[C61] it waits three seconds at most, and then says what is lost", () => {
+test("[C61] the drain waits at most three seconds, then reports the loss", () => {
   const pod = runningPod();
   logs(pod, { mumbai: [1, 5], pune: [1, 9], delhi: [1, 3] });
   change(pod, { mode: "active-active" });
@@ -57,7 +57,7 @@ test("[C61] it waits three seconds at most, and then says what is lost", () => {
   expect((views(pod).at(-1)?.atMs ?? 0) - asked).toBe(3000);
 });
 
-test("[C61] a primary that has not heard of the pause is waited for until its lease is over", () => {
+test("[C61] the drain waits out the lease of a primary that missed the pause", () => {
   const pod = runningPod({ detector: { heartbeatMs: 1000, timeoutMs: 10_000 } });
   pod.run(900);
   pod.life("mumbai").cut = true;
@@ -70,7 +70,7 @@ test("[C61] a primary that has not heard of the pause is waited for until its le
   expect(views(pod).at(-1)?.atMs).toBeGreaterThan(holderUntil);
 });
 
-test("[C61] [C36] a restarted coordinator does not take a silent primary's lease for over", () => {
+test("[C61] [C36] a restarted coordinator assumes a silent primary's lease is still valid", () => {
   const pod = runningPod({ detector: { heartbeatMs: 1000, timeoutMs: 10_000 } });
   pod.life("mumbai").cut = true;
   const holderUntil = pod.life("mumbai").leaseUntil;
@@ -85,13 +85,13 @@ test("[C61] [C36] a restarted coordinator does not take a silent primary's lease
   expect(views(pod).at(-1)?.atMs).toBeGreaterThan(holderUntil);
 });
 
-test("[C61] who was primary before there were many writers is waited for, if nobody heard that it stepped down", () => {
+test("[C61] a lease left from before active-active mode is waited out", () => {
   const detector = { heartbeatMs: 1000, timeoutMs: 10_000 };
   const pod = runningPod({ detector });
   logs(pod, { mumbai: [1, 5], pune: [1, 5], delhi: [1, 3] });
   change(pod, { mode: "active-active" });
   pod.run(500);
-  // It has paused, and does not hear that the pause is over.
+  // It has paused and misses the view that ends the drain.
   pod.life("mumbai").cut = true;
   const holderUntil = pod.life("mumbai").leaseUntil;
   pod.life("delhi").position = { epoch: 1, lsn: 5 };
@@ -105,7 +105,7 @@ test("[C61] who was primary before there were many writers is waited for, if nob
   expect(promotedAt(pod)).toBeGreaterThan(holderUntil);
 });
 
-test("[C62] coming from many writers, the largest group that agrees gives the data", () => {
+test("[C62] on leaving active-active, the seed comes from the largest converged group", () => {
   const pod = runningPod({ preset: "yjs" }, ["mumbai", "pune", "delhi", "lagos"]);
   for (const [site, digest] of Object.entries({ mumbai: "a", pune: "b", delhi: "b", lagos: "c" })) {
     pod.life(site).seenDigest = digest;
@@ -120,7 +120,7 @@ test("[C62] coming from many writers, the largest group that agrees gives the da
   expect(pod.view()).toMatchObject({ primary: "mumbai", seed: "mumbai", generation: 1, epoch: 3 });
 });
 
-test("[C62] a mode change that would have to start from data that lacks acknowledged writes is refused", () => {
+test("[C62] a mode change is refused if the seed would lack acknowledged writes", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   pod.close("mumbai");
   pod.run(500);
@@ -129,7 +129,7 @@ test("[C62] a mode change that would have to start from data that lacks acknowle
   expect(pod.view()).toMatchObject({ phase: "serving", generation: 0 });
 });
 
-test("[C62] if everybody who could give the data goes away meanwhile, the change is given up", () => {
+test("[C62] the change is aborted if every possible seed fails", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   change(pod, { mode: "active-active" });
   pod.life("mumbai").frozen = true;
@@ -141,7 +141,7 @@ test("[C62] if everybody who could give the data goes away meanwhile, the change
   expect(views(pod).some(({ view }) => view.reason.startsWith("The change is given up: "))).toBe(true);
 });
 
-test("[C69] a seed that waits for a copy like all others gives way to the furthest of them, once", () => {
+test("[C69] a seed that itself awaits a full sync is replaced once by the most advanced site", () => {
   const pod = runningPod({ preset: "yjs" });
   change(pod, { preset: "postgres-async" });
   pod.run(100);
@@ -182,7 +182,7 @@ test("[C63] a reset without a primary makes a blank pod, which begins like a new
   expect(pod.view()).toMatchObject({ primary: "pune", epoch: 3, generation: 1 });
 });
 
-test("[C64] a handover loses nothing and waits for no timeout", () => {
+test("[C64] a switchover loses nothing and waits for no timeout", () => {
   const pod = runningPod();
   logs(pod, { mumbai: [1, 5], pune: [1, 5], delhi: [1, 4] });
   pod.promote("delhi");
@@ -197,7 +197,7 @@ test("[C64] a handover loses nothing and waits for no timeout", () => {
   expect(pod.life("mumbai").leaseUntil).toBeLessThan(promotedAt(pod));
 });
 
-test("[C64] what the old primary still flushed while stepping down keeps it in office", () => {
+test("[C64] the old primary keeps its role if it flushed more while stepping down", () => {
   const pod = runningPod();
   logs(pod, { mumbai: [1, 5], pune: [1, 5], delhi: [1, 5] });
   pod.onView = (life, view) => {
@@ -219,7 +219,7 @@ test("[C64] a target that does not catch up changes nothing", () => {
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 1, phase: "serving" });
 });
 
-test("[C65] a forced promotion takes whom the operator names, and says what it costs", () => {
+test("[C65] a forced promotion uses the named site and reports the loss", () => {
   const pod = runningPod({ failover: "manual" });
   logs(pod, { mumbai: [1, 9], pune: [1, 7], delhi: [1, 8] });
   pod.crash("mumbai");
@@ -237,7 +237,7 @@ test("[C65] a forced promotion takes whom the operator names, and says what it c
   );
 });
 
-test("[C66] a promotion that cannot be is refused with the reason", () => {
+test("[C66] an invalid promotion is refused with a reason", () => {
   const sync = runningPod({ preset: "postgres-sync" });
   sync.crash("delhi");
   sync.run(4000);
@@ -270,7 +270,7 @@ test("[C67] one change at a time", () => {
   expect(pod.refused()).toContain("Another change is under way");
 });
 
-test("[C67] a handover ends when the primary fails, and a change when the coordinator restarts", () => {
+test("[C67] primary failure aborts a switchover, and a coordinator restart aborts a change", () => {
   const pod = runningPod();
   logs(pod, { mumbai: [1, 5], pune: [1, 4], delhi: [1, 5] });
   pod.promote("pune");
@@ -313,7 +313,7 @@ test("[C70] a single site is the only member; the others are spares and never pr
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 3, members: ["mumbai", "pune", "delhi"] });
 });
 
-test("[C71] with many writers nobody reigns, failures are still seen, and a lost seed is replaced", () => {
+test("[C71] active-active has no primary, but detects failures and replaces a lost seed", () => {
   const pod = runningPod({ preset: "yjs" });
   expect(pod.view()).toMatchObject({ primary: null, epoch: 1, seed: null });
   expect(pod.snapshot().waitingFor).toBeNull();

@@ -6,21 +6,21 @@ import { records, runningPod, statusOf } from "./stories";
 const steady = firstRhythm(1000);
 for (let beat = 0; beat < 120; beat += 1) add(steady, 1000);
 
-/** The same formulas with the language's own logarithms. */
+/** Reference formula using the built-in logarithm. */
 const akka = (y: number) => Math.log10(1 + Math.exp(y * (1.5976 + 0.070566 * y * y)));
 
-test("[C95] phi without logarithms is phi: the formula of Akka to the last digits", () => {
+test("[C95] the series approximation matches Akka's phi formula", () => {
   for (let silent = 500; silent <= 4000; silent += 35) {
     const y = (silent - 1000 - 1500) / 100;
     const exact = akka(y);
     if (Number.isFinite(exact)) expect(phiNormal(steady, silent, 1500)).toBeCloseTo(exact, 9);
   }
-  // The reference: with a pause of 1.5 s, conviction at 3.02 s or a little later.
+  // Reference: with a 1.5 s pause, phi reaches 8 at about 3.02 s.
   expect(phiNormal(steady, 3000, 1500)).toBeLessThan(8);
   expect(phiNormal(steady, 3080, 1500)).toBeGreaterThan(8);
 });
 
-test("[C95] the coordinator convicts over 8 and says the number", () => {
+test("[C95] a site is declared dead above phi 8, with the value as evidence", () => {
   const pod = runningPod({ detector: { kind: "phi", heartbeatMs: 1000, timeoutMs: 3000 } });
   pod.run(60_000);
   pod.life("delhi").cut = true;
@@ -44,7 +44,7 @@ test("[C96] the exponential form takes over 18 s at a beat a second", () => {
   expect(statusOf(pod, "delhi")).toBe("dead");
 });
 
-test("[C97] the lease detector convicts a holder at expiry and never before", () => {
+test("[C97] the lease detector declares a holder dead at expiry, never earlier", () => {
   const pod = runningPod({ detector: { kind: "lease", heartbeatMs: 1000, timeoutMs: 3000 } });
   pod.run(900);
   pod.life("mumbai").cut = true;
@@ -57,7 +57,7 @@ test("[C97] the lease detector convicts a holder at expiry and never before", ()
   });
 });
 
-test("[C98] accusers convict, and only a site that is overdue here as well", () => {
+test("[C98] peer reports count only if the site's heartbeat is also overdue", () => {
   const pod = runningPod({ detector: { kind: "swim", heartbeatMs: 1000, timeoutMs: 3000 } });
   const accuse = [{ site: "mumbai" as SiteId, state: "dead" as const }];
   pod.life("delhi").peers = accuse;

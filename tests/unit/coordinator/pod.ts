@@ -17,16 +17,16 @@ import { createLife, dropLease, heartbeatOf, type Life, obey, takeReply } from "
 /** Decides how long a message travels, in ms; null loses it. */
 export type Network = () => number | null;
 
-/** A new reign, with what was remembered before and after. */
+/** A promotion, with the persisted state before and after. */
 export type Promotion = {
-  /** How many happenings came before it. */
+  /** Index in the event log. */
   readonly order: number;
   readonly atMs: number;
   readonly before: CoordinatorMemory;
   readonly after: CoordinatorMemory;
 };
 
-/** Something that happened, for assertions and transcripts. */
+/** An event for assertions and transcripts. */
 export type Happening =
   | { readonly what: "view"; readonly atMs: number; readonly view: View }
   | { readonly what: "record"; readonly atMs: number; readonly event: TraceBody }
@@ -35,7 +35,7 @@ export type Happening =
       readonly atMs: number;
       readonly site: SiteId;
       readonly incarnation: number;
-      /** Before which nobody else may be promoted. */
+      /** No other site may be promoted before this time. */
       readonly untilMs: number;
     };
 
@@ -47,15 +47,15 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
   const sites = options.sites as readonly SiteId[];
   const network = options.network ?? (() => 0);
   const queue: Item[] = [];
-  /** What the coordinator's process waits for; at one moment, everything else comes first. */
+  /** The coordinator's timers. They run after other events due at the same time. */
   const timers: Item[] = [];
   const lives = new Map<SiteId, Life>();
-  /** Every life there ever was; one that was replaced while frozen may still believe in its lease. */
+  /** All incarnations. One replaced while frozen may still believe it holds a lease. */
   const everyLife: Life[] = [];
   const happenings: Happening[] = [];
   const inputs: CoordinatorInput[] = [];
   const promotions: Promotion[] = [];
-  /** What the coordinator asked to be stopped from outside. */
+  /** Fencing requests from the coordinator. */
   const fences: { readonly site: SiteId; readonly incarnation: number }[] = [];
   /** What waits for the coordinator while its process is suspended; null while it runs. */
   let backlog: MakeInput[] | null = null;
@@ -82,7 +82,7 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
     else host.input(make, (why) => (refused = why));
   }
 
-  /** The machine, with a record of what it was asked. */
+  /** Wraps the coordinator to record its inputs. */
   function create(): Coordinator {
     const coordinator = createCoordinator();
     return {
@@ -105,7 +105,7 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
     memory = after;
   }
 
-  /** Rule C3, in every test: nothing is said that a restart would have forgotten. */
+  /** Asserts C3: no message depends on unpersisted state. */
   function checkDurable(message: CoordinatorToSite): void {
     const { view, syncSet } = must(memory, "nothing was persisted before the first send");
     if (message.type === "view")
@@ -182,7 +182,7 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
 
   function run(forMs: number): void {
     const until = now + forMs;
-    // A pod that answers its own answers would never come to the end, and say so only by running out of memory.
+    // Bounded, so that a message loop fails before it exhausts memory.
     for (let left = 100_000; runNext(until); left -= 1)
       assert(left > 0, `at ${now} ms nothing comes to rest`);
     now = until;
@@ -233,7 +233,7 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
   const lifeOf = (site: string): Life => must(lives.get(site as SiteId), `${site} never joined`);
 
   const pod = {
-    /** Called when a site obeys a view, before it reports that. */
+    /** Called when a site applies a view, before it reports it. */
     onView: null as ((life: Life, view: View) => void) | null,
     life: lifeOf,
     lives: (): readonly Life[] => everyLife,
@@ -247,7 +247,7 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
     /** Why the last `promote`, `configure` or `reset` was refused; null when it was not. */
     refused: () => refused,
     run,
-    /** A tab opens; the host numbers it only after the former one did not answer: gone, or frozen. */
+    /** Starts a new incarnation. The previous one is gone or frozen. */
     join(site: string): Life {
       const former = lives.get(site as SiteId);
       if (former !== undefined && !former.frozen) end(former);
@@ -257,7 +257,7 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
       connect(life);
       return life;
     },
-    /** The tab of a site dies without a word; its connection closes. */
+    /** Closes the connection without releasing the lease. */
     crash(site: string): void {
       const life = lifeOf(site);
       end(life);
@@ -287,7 +287,7 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
       life.cut = false;
       if (!life.told) connect(life);
     },
-    /** The socket closes and opens again, for the same life. */
+    /** Reopens the socket for the same incarnation. */
     reconnect(site: string): void {
       about("disconnected", site);
       connect(lifeOf(site));
@@ -297,7 +297,7 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
     failback: (site: string) => about("failback", site),
     rejoin: (site: string) => about("rejoin", site),
     fences: (): readonly { readonly site: SiteId; readonly incarnation: number }[] => fences,
-    /** The host proves that an incarnation has been stopped: it is, and never acts again. */
+    /** Stops an incarnation and confirms the fencing. */
     fenced(site: string, incarnation: number): void {
       const life = everyLife.find((one) => one.site === site && one.incarnation === incarnation);
       if (life !== undefined && !life.gone) end(life);

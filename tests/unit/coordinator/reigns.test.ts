@@ -16,7 +16,7 @@ test("[C40] the first site of the list is the first primary, even if another one
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 1 });
 });
 
-test("[C40] if the first site does not come within a timeout, the best that is there begins", () => {
+test("[C40] the best available site is promoted if the first is absent for a timeout", () => {
   const pod = createPod({ sites: trio, cluster: cluster() });
   pod.join("delhi");
   pod.join("pune");
@@ -28,7 +28,7 @@ test("[C40] if the first site does not come within a timeout, the best that is t
   });
 });
 
-test("[C41] a restarted primary is not primary by memory, but the furthest ahead reigns again", () => {
+test("[C41] a restarted primary needs a new promotion, which it wins if furthest ahead", () => {
   const pod = runningPod();
   logs(pod, { mumbai: [1, 9], pune: [1, 8], delhi: [1, 7] });
   pod.crash("mumbai");
@@ -40,7 +40,7 @@ test("[C41] a restarted primary is not primary by memory, but the furthest ahead
   expect(pod.memory().reign).toEqual({ primary: "mumbai", incarnation: 2, diskLost: false });
 });
 
-test("[C41] a primary whose disk is lost does not reign on", () => {
+test("[C41] a primary that loses its disk is demoted", () => {
   const pod = runningPod();
   logs(pod, { mumbai: [1, 9], pune: [1, 8], delhi: [1, 7] });
   pod.crash("mumbai");
@@ -54,7 +54,7 @@ test("[C41] a primary whose disk is lost does not reign on", () => {
   expect(pod.view()).toMatchObject({ primary: "pune", epoch: 2 });
 });
 
-test("[C42] a site that is suspect, rebuilding, of another generation or unheard of is not promoted", () => {
+test("[C42] suspect, rebuilding, wrong-generation and unreported sites are ineligible", () => {
   const pod = runningPod({}, ["mumbai", "pune", "delhi", "lagos", "lima"]);
   logs(pod, { pune: [1, 9], delhi: [1, 9], lagos: [1, 9], lima: [1, 2] });
   pod.life("pune").role = "rebuilding";
@@ -83,7 +83,7 @@ test("[C43] the furthest ahead is promoted: the later epoch first, then the long
   expect(pod.view()).toMatchObject({ primary: "pune", epoch: 3 });
 });
 
-test("[C43] among equals the last primary is kept, then the list decides", () => {
+test("[C43] ties go to the last primary, then by member order", () => {
   const pod = runningPod();
   logs(pod, { mumbai: [1, 5], pune: [1, 5], delhi: [1, 5] });
   pod.promote("delhi");
@@ -98,7 +98,7 @@ test("[C43] among equals the last primary is kept, then the list decides", () =>
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 4 });
 });
 
-test("[C44] the choice rests on what the sites say after the reign, not on their last heartbeat", () => {
+test("[C44] promotion uses positions reported after the vacant view", () => {
   const pod = runningPod();
   logs(pod, { mumbai: [1, 4], pune: [1, 4], delhi: [1, 3] });
   pod.life("delhi").position = { epoch: 1, lsn: 6 };
@@ -107,7 +107,7 @@ test("[C44] the choice rests on what the sites say after the reign, not on their
   expect(pod.view().primary).toBe("delhi");
 });
 
-test("[C44] a site that does not answer is waited for no longer than a tenth of a second", () => {
+test("[C44] the position poll waits at most 100 ms", () => {
   const pod = runningPod();
   logs(pod, { mumbai: [1, 4], pune: [1, 4], delhi: [1, 3] });
   pod.life("delhi").frozen = true;
@@ -120,7 +120,7 @@ test("[C44] a site that does not answer is waited for no longer than a tenth of 
   expect(promotedAt(pod) - closed).toBeLessThanOrEqual(150);
 });
 
-test("[C45] with failover by hand the cluster waits for the operator, or for its primary", () => {
+test("[C45] manual failover waits for the operator or the former primary", () => {
   const pod = runningPod({ failover: "manual" });
   pod.life("mumbai").cut = true;
   pod.run(10_000);
@@ -134,7 +134,7 @@ test("[C45] with failover by hand the cluster waits for the operator, or for its
   expect(pod.life("mumbai").leaseUntil).toBeGreaterThan(pod.now());
 });
 
-test("[C45] without failover a primary that returns with its disk reigns again, and nobody else ever does", () => {
+test("[C45] without failover only the former primary is promoted, if it has its disk", () => {
   const pod = runningPod({ failover: "none" });
   logs(pod, { mumbai: [1, 4], pune: [1, 5] });
   pod.close("mumbai");
@@ -151,7 +151,7 @@ test("[C45] without failover a primary that returns with its disk reigns again, 
   expect(pod.snapshot().waitingFor).toContain("The disk of Mumbai is lost");
 });
 
-test("[C46] if nobody may be promoted, nobody is, and everybody is told why", () => {
+test("[C46] with no eligible site the view stays vacant and says why", () => {
   const pod = runningPod();
   for (const site of trio) pod.crash(site);
   pod.run(4000);
@@ -163,7 +163,7 @@ test("[C46] if nobody may be promoted, nobody is, and everybody is told why", ()
   expect(pod.view()).toMatchObject({ primary: "delhi", epoch: 2 });
 });
 
-test("[C47] a new reign has the next epoch and nobody in its sync set", () => {
+test("[C47] a new primary gets the next epoch and an empty sync set", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   propose(pod, "pune", "delhi");
   expect(pod.snapshot().syncSet).toEqual(["pune", "delhi"]);
@@ -181,7 +181,7 @@ test("[C50] a proposal is durable before it is echoed, and names other members o
   expect(pod.life("pune").echoed).toEqual(["delhi"]);
 });
 
-test("[C50] nobody but the primary proposes, and not under an older view", () => {
+test("[C50] proposals count only from the primary under the current view", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   propose(pod, "delhi");
   pod.life("pune").syncSet = [city("pune")];
@@ -204,7 +204,7 @@ test("[C51] only a site that holds every acknowledged write is promoted, however
   }
 });
 
-test("[C51] [C46] when they are all gone nobody is promoted, and the reason names what it would cost", () => {
+test("[C51] [C46] losing all in-sync sites blocks promotion, and the reason states the risk", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   propose(pod, "pune");
   pod.crash("pune");
@@ -218,7 +218,7 @@ test("[C51] [C46] when they are all gone nobody is promoted, and the reason name
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 2 });
 });
 
-test("[C122] a read-only copy is never promoted, though it is the only one left", () => {
+test("[C122] a read-only replica is never promoted, even as the last site", () => {
   const pod = runningPod({ preset: "postgres-async", mayLead: 2 });
   pod.crash("mumbai");
   pod.run(4000);
@@ -231,7 +231,7 @@ test("[C122] a read-only copy is never promoted, though it is the only one left"
   });
 });
 
-test("[C121] uncleanly a copy that may lack writes leads, but only once everybody who lacks none is gone", () => {
+test("[C121] unclean election happens only once all in-sync sites are gone", () => {
   for (const unclean of [true, false]) {
     const pod = runningPod({ preset: "postgres-sync", sync: { unclean } });
     propose(pod, "pune");
@@ -246,7 +246,7 @@ test("[C121] uncleanly a copy that may lack writes leads, but only once everybod
   }
 });
 
-test("[C52] with an empty set only the last primary itself may reign again", () => {
+test("[C52] with an empty sync set only the last primary is eligible", () => {
   const pod = runningPod({ preset: "postgres-sync", sync: { strict: false } });
   propose(pod);
   pod.close("mumbai");
@@ -261,7 +261,7 @@ test("[C52] with an empty set only the last primary itself may reign again", () 
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 2 });
 });
 
-test("[C53] a set recorded before a time of asynchronous acknowledgement does not survive it", () => {
+test("[C53] a period of asynchronous replication clears the sync set", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   propose(pod, "pune");
   pod.life("mumbai").syncSet = [];
@@ -275,7 +275,7 @@ test("[C53] a set recorded before a time of asynchronous acknowledgement does no
   expect(pod.view().primary).toBeNull();
 });
 
-test("[C54] a wiped disk vouches for nothing: not in the set, and not as the last primary", () => {
+test("[C54] a wiped site is ineligible, both as sync standby and as last primary", () => {
   const pod = runningPod({ preset: "postgres-sync" });
   propose(pod, "pune", "delhi");
   pod.crash("pune");

@@ -10,7 +10,7 @@ import { cluster, trio } from "./stories";
 const sites = trio as readonly string[] as readonly SiteId[];
 const c = (n: number) => `c${n}` as SessionId;
 
-/** An edge on which everything answers; a test takes away what is to be gone. */
+/** A router with every site initially reachable. */
 function edge(patch: ClusterPatch) {
   const gone = new Set<string>();
   const reports = new Map<string, SelfReport>();
@@ -37,7 +37,7 @@ function edge(patch: ClusterPatch) {
   return { router, gone, reports, lead, to };
 }
 
-test("[C110] the address moves with the view, and among peers by the last announcement", () => {
+test("[C110] the virtual IP follows the view or, among peers, the last announcement", () => {
   const vip = edge({});
   expect(vip.to(1)).toBe("mumbai");
   vip.lead("pune", 2);
@@ -48,12 +48,12 @@ test("[C110] the address moves with the view, and among peers by the last announ
   peers.router.announce("mumbai" as SiteId);
   peers.router.announce("pune" as SiteId);
   expect(peers.to(1)).toBe("pune");
-  // Mumbai was paused and never stopped believing: it announces nothing, so nothing comes to it.
+  // Mumbai was paused and never stepped down, so it announces nothing and gets no traffic.
   peers.lead("mumbai", 3);
   expect(peers.to(1)).toBe("pune");
 });
 
-test("[C111] a cached name outlives the primary, an open connection outlives the name", () => {
+test("[C111] a DNS entry outlives the primary, and an open connection outlives the TTL", () => {
   const dns = edge({ route: { dnsTtlMs: 5000 } });
   expect(dns.to(1, 0)).toBe("mumbai");
   dns.lead("pune", 2);
@@ -69,13 +69,13 @@ test("[C111] a cached name outlives the primary, an open connection outlives the
   expect(dns.to(1, 66_002)).toBe("delhi");
 });
 
-test("[C111] where all sites write, a name stands for each in turn, and its TTL is how long a dead one is believed in", () => {
+test("[C111] round-robin DNS sends clients to a dead site until the TTL expires", () => {
   const dns = edge({ mode: "active-active", route: { dnsTtlMs: 5000 } });
   expect([dns.to(1), dns.to(2), dns.to(3), dns.to(1)]).toEqual(["mumbai", "pune", "delhi", "mumbai"]);
   dns.gone.add("mumbai");
   dns.router.lost("mumbai" as SiteId);
   expect(dns.to(1, 4999)).toBe("SITE_DOWN");
-  // The next in turn is the dead one once more: nobody has told the name server.
+  // The rotation returns the dead site again: DNS has no health checks.
   expect(dns.to(1, 5000)).toBe("SITE_DOWN");
   expect(dns.to(1, 10_000)).toBe("pune");
   expect(dns.to(2, 60_000)).toBe("pune");
@@ -103,7 +103,7 @@ test("[C112] a proxy lets a demoted primary go after `fall` checks and takes the
   expect([proxy.to(1), proxy.to(2)]).toEqual(["pune", "pune"]);
 });
 
-test("[C112] a proxy finds a healthy pod healthy, before any site has told it so", () => {
+test("[C112] a proxy initialises site health from the view", () => {
   const proxy = edge({ route: { proxyCheckMs: 500, fall: 3, rise: 2 } });
   proxy.reports.clear();
   expect([proxy.to(1), proxy.to(2)]).toEqual(["mumbai", "mumbai"]);
@@ -113,7 +113,7 @@ test("[C112] a proxy finds a healthy pod healthy, before any site has told it so
   expect(proxy.to(1)).toBe("NO_PRIMARY");
 });
 
-test("[C113] near, next, sticky and checked routes", () => {
+test("[C113] nearest, round-robin, sticky and health-checked routes", () => {
   const local = edge({ route: "local" });
   expect([local.to(1), local.to(2), local.to(4)]).toEqual(["mumbai", "pune", "mumbai"]);
   const turns = edge({ route: "round-robin" });
@@ -137,7 +137,7 @@ test("[C113] near, next, sticky and checked routes", () => {
   expect(checked.to(3, 5001)).toBe("pune");
 });
 
-test("[C118] a sticky session stays where its route first took it, until that is gone", () => {
+test("[C118] a sticky session stays with its first site until that fails", () => {
   const axes: ClusterPatch = { mode: "active-active", route: "round-robin" };
   const free = edge(axes);
   expect([free.to(1), free.to(1)]).toEqual(["mumbai", "pune"]);
@@ -149,7 +149,7 @@ test("[C118] a sticky session stays where its route first took it, until that is
   expect(kept.to(1)).toBe("delhi");
 });
 
-test("[C114] the first monitor that answers is believed, whatever the others know", () => {
+test("[C114] ask-monitors trusts the first monitor that answers", () => {
   const monitors = edge({ preset: "redis-sentinel" });
   monitors.reports.set("delhi", {
     role: "primary",
@@ -162,7 +162,7 @@ test("[C114] the first monitor that answers is believed, whatever the others kno
   expect(monitors.to(1)).toBe("delhi");
 });
 
-test("[C114] or a majority of the monitors must answer, and the highest epoch counts", () => {
+test("[C114] ask-most-monitors needs a majority and takes the highest epoch", () => {
   const monitors = edge({ preset: "redis-sentinel", route: "ask-most-monitors" });
   monitors.reports.set("delhi", {
     role: "primary",
@@ -184,7 +184,7 @@ const ok = (epoch: number): Outcome => ({
   epoch,
 });
 
-test("[C115] the router neither asks nor believes an overtaken primary", () => {
+test("[C115] the router avoids a superseded primary and rejects its responses", () => {
   const { router, lead, reports, to } = edge({ fencing: ["router"], route: { dnsTtlMs: 60_000 } });
   expect(to(1)).toBe("mumbai");
   lead("pune", 2);

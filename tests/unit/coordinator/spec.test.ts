@@ -6,7 +6,7 @@ import { runningPod } from "./stories";
 
 const root = process.cwd();
 
-test("every rule of the coordinator's SPEC.md stands in the name of a test, and no test names another", () => {
+test("every coordinator rule has a test, and no test cites an unknown rule", () => {
   const spec = readFileSync(join(root, "lib/coordinator/SPEC.md"), "utf8");
   const rules = [...spec.matchAll(/^- \*\*(C\d+)\*\*/gm)].map(([, id]) => id);
   expect(rules.length).toBeGreaterThan(30);

@@ -14,7 +14,7 @@ export function cluster(patch: ClusterPatch = {}, base?: Cluster): Cluster {
   return result.value;
 }
 
-/** A pod whose sites have joined in order; with one writer `mumbai` reigns. */
+/** A pod whose sites have joined in order. In primary-replica modes `mumbai` is primary. */
 export function runningPod(patch: ClusterPatch = {}, sites: readonly string[] = trio): TestPod {
   const pod = createPod({ sites, cluster: cluster(patch) });
   for (const site of sites) pod.join(site);
@@ -26,7 +26,7 @@ export function change(pod: TestPod, patch: ClusterPatch): void {
   pod.configure(cluster(patch, pod.view().cluster));
 }
 
-/** Sets how far each log reaches, as `{mumbai: [1, 7]}`, and lets everybody report it. */
+/** Sets log positions, as `{mumbai: [1, 7]}`, and has the sites report them. */
 export function logs(pod: TestPod, ends: Readonly<Record<string, readonly [number, number]>>): void {
   for (const [site, [epoch, lsn]] of Object.entries(ends)) pod.life(site).position = { epoch, lsn };
   pod.run(1000);
