@@ -3,14 +3,17 @@ import { accidentWords, usualAccidents } from "@/lib/lesson/words";
 import { capital } from "@/lib/protocol/words";
 import { type Control, changed, type Option, type Phrase, type Sentence } from "./phrase";
 
-/** When the first fault of an act strikes: not before writes were saved, or nobody would notice the outage. */
+/**
+ * Default trigger of an act's first fault. It waits for acknowledged writes; without them the outage would go
+ * unnoticed.
+ */
 const onceBegun: Pick<BreakVerb, "afterMs" | "when"> = {
   afterMs: 6000,
   when: { saved: 10, fromCities: 3, byMs: 15_000 },
 };
 const linesMost = 100;
 
-/** "Then the leader is cut off, and after 5 s dies." */
+/** The act's fault schedule as an editable sentence, with one phrase per fault. */
 export function accidentSentence(act: Act): Sentence {
   const { break: lines } = act;
   if (lines.length === 0)
@@ -128,7 +131,7 @@ function next(act: Act, after: number) {
   });
 }
 
-/** The usual faults, preceded by the present one where it is not among them. */
+/** The common faults, preceded by the current one if it is not among them. */
 function offered(line: BreakVerb): readonly PlacedVerb[] {
   return usualAccidents.some((verb) => isSame(verb, line)) ? usualAccidents : [line, ...usualAccidents];
 }

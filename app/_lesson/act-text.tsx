@@ -6,7 +6,7 @@ import { PhraseButton, PhraseMenuFrame, stopOf } from "../_kit/phrase";
 import { GrowingField } from "./growing-field";
 import type { Control, Phrase, Sentence } from "./phrase";
 
-/** An act read aloud; every underlined word can be changed where it stands. */
+/** Renders an act as sentences whose underlined phrases open an inline editing menu. */
 export function ActText({
   sentences,
   lang,
@@ -16,13 +16,13 @@ export function ActText({
 }: {
   readonly sentences: readonly Sentence[];
   readonly lang: string;
-  /** The question of the phrase whose menu is open. */
+  /** The `ask` of the phrase whose menu is open. */
   readonly open: string | null;
   readonly setOpen: (ask: string | null) => void;
   readonly onChange: (act: Act, typing?: string) => void;
 }) {
   return sentences.map((sentence, i) => (
-    // biome-ignore lint/suspicious/noArrayIndexKey: a sentence is its place in the act.
+    // biome-ignore lint/suspicious/noArrayIndexKey: sentences have a fixed order.
     <Paragraph key={i} {...{ sentence, lang, open, setOpen, onChange }} />
   ));
 }
@@ -74,21 +74,21 @@ function Paragraph({
 
 type ControlProps = {
   readonly control: Control;
-  /** The lesson's language, in which its own words are. */
+  /** Language of the text that the author writes. */
   readonly lang: string;
-  /** `typing` names the words that are being typed. */
+  /** `typing` identifies the field being edited, so that its keystrokes form one undo step. */
   readonly onChange: (act: Act, typing?: string) => void;
-  /** What was done closes the menu. */
+  /** Applies a change and closes the menu. */
   readonly onDone: (act: Act) => void;
 };
 
-/** What stands in the menu of a phrase. */
+/** The contents of a phrase's menu. */
 function Controls({
   controls,
   ...rest
 }: Omit<ControlProps, "control"> & { readonly controls: readonly Control[] }) {
   return controls.map((control, i) => (
-    // Controls of one kind may have one label; their order does not change while a menu is open.
+    // Labels are not unique, and the order is stable while a menu is open.
     // biome-ignore lint/suspicious/noArrayIndexKey: see above.
     <OneControl key={i} control={control} {...rest} />
   ));
@@ -136,7 +136,7 @@ type Of<Kind extends Control["kind"]> = {
   readonly onChange: ControlProps["onChange"];
 };
 
-/** A longer list stands in two columns, so that the sentence above it stays in sight. */
+/** Longer lists use two columns, so that the sentence above stays visible. */
 const columnMost = 5;
 
 function Options({ control: { label, options }, onChange }: Of<"one">) {

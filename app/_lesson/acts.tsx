@@ -8,7 +8,7 @@ import type { LessonChange } from "./draft";
 import { keptLessons } from "./kept";
 import { isUnparsed } from "./unparsed";
 
-/** The acts in their order. */
+/** The editor's sidebar for selecting or adding an act. */
 export function ActList({
   acts,
   lang,
@@ -65,7 +65,7 @@ export function ActList({
   );
 }
 
-/** What can be done with a whole act: it is moved, or taken out. The last one stays. */
+/** Buttons that move or remove an act. Hidden for a lesson's only act. */
 export function ActPlace({
   acts,
   at,
@@ -95,12 +95,12 @@ export function ActPlace({
   );
 }
 
-/** Acts of every lesson, to be taken into this one, and one that begins with little. */
+/** Picker that adds a blank act, or one from a stored or bundled lesson. */
 export function AddAct({
   without,
   onAdd,
 }: {
-  /** The lesson that is being made, as this browser keeps it. */
+  /** Draft id of the lesson being edited, which is left out of the list. */
   readonly without: string;
   readonly onAdd: (act: Act) => void;
 }) {

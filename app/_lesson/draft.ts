@@ -3,7 +3,7 @@ import type { Act, Lesson } from "@/lib/lesson/schema";
 import type { Problem } from "@/lib/scenario/problem";
 import { readSource, updateSource } from "@/lib/tools/lesson/lesson-file";
 
-/** Bounds of the schema. */
+/** Limits from the lesson schema. */
 export const actsMost = 30;
 const minutesMost = 180;
 
@@ -16,12 +16,15 @@ export type LessonContent = {
   readonly invalidSource?: string | undefined;
 };
 
-/** A lesson that is being made: which act is looked at, what was wrong in its file, and what can be undone. */
+/**
+ * The lesson editor's state. `at` is the selected act's index, `problems` are validation errors and `before` is the
+ * undo stack, newest first.
+ */
 export type Draft = LessonContent & {
   readonly at: number;
   readonly problems: readonly Problem[];
   readonly before: readonly LessonContent[];
-  /** The words that are being typed: all letters of them are one change. */
+  /** The field being edited. Consecutive edits to it form one undo step. */
   readonly typing: string | null;
 };
 
@@ -39,7 +42,7 @@ export type LessonChange =
       readonly items: string[];
       readonly typing?: string;
     }
-  /** The whole file was written anew. */
+  /** Replaces the YAML source. */
   | { readonly do: "file"; readonly text: string }
   | { readonly do: "discard-invalid" }
   | { readonly do: "undo" };
@@ -128,14 +131,14 @@ export function changedDraft(draft: Draft, change: LessonChange): Draft {
   }
 }
 
-/** A lesson takes as much longer as its acts do. */
+/** Replaces the acts, and adjusts the lesson's duration by the change in theirs. */
 function withActs(lesson: Lesson, acts: readonly Act[]): Lesson {
   const sum = (each: readonly Act[]) => each.reduce((minutes, act) => minutes + act.minutes, 0);
   const minutes = lesson.minutes + sum(acts) - sum(lesson.acts);
   return { ...lesson, acts: acts.map(withoutLink), minutes: Math.max(1, Math.min(minutesMost, minutes)) };
 }
 
-/** An act that runs what its class wrote in another one does so as long as that one is before it. */
+/** Drops `runs` unless it names an earlier merge exercise whose function this act can use. */
 function withoutLink(act: Act, at: number, acts: readonly Act[]): Act {
   const { runs, ...alone } = act;
   const isWritten = acts.slice(0, at).some(({ id, task }) => id === runs && task.do === "merge");

@@ -31,10 +31,10 @@ const Rehearsal = later(async () => (await import("../_replay/rehearsal")).Rehea
 const bar =
   "inline-flex min-h-11 items-center rounded-[0.875rem] bg-surface px-4 text-base font-city whitespace-nowrap inset-ring-[1.5px] inset-ring-outline hover:bg-sunken aria-pressed:bg-text aria-pressed:text-canvas";
 
-/** What stands in the middle: the act, all acts that could be added, the topics and objectives, or the file. */
+/** The content of the central pane. */
 type View = "act" | "add" | "topics" | "file";
 
-/** A lesson as a run of show: each act read aloud and changed where it stands, and tried while it is made. */
+/** The lesson editor. Acts are edited as sentences or as YAML, and simulated as they change. */
 export function Editor({
   opened,
   from,
@@ -231,7 +231,7 @@ export function Editor({
   );
 }
 
-/** While nothing stands there the lesson keeps its name. */
+/** Blank input is not reported, so the lesson keeps its last name. */
 function NameField({
   name,
   lang,
@@ -260,19 +260,18 @@ function NameField({
   );
 }
 
-/** Letters of any script, and no character that a disk would refuse. */
+/** A file-system-safe name that keeps letters and digits of any script. */
 function fileNameOf(name: string): string {
   const plain = name.replaceAll(/[^\p{L}\p{M}\p{N}]+/gu, "-").replaceAll(/^-+|-+$/g, "");
   return plain.slice(0, 60) || "lesson";
 }
 
-/** Those that most classes of the world are taught in; a file may name any other. */
+/** Common languages of instruction. A lesson file may specify any other. */
 const common = [
   ...["en", "zh", "hi", "es", "ar", "fr", "bn", "pt", "ru", "ur", "id", "de", "ja", "sw", "tr", "vi", "ko"],
   ...["fa", "it", "ta", "te", "mr", "th", "pl", "uk", "nl", "ro", "el", "he", "cs", "hu", "sv"],
 ];
 
-/** In which language the class reads the lesson. */
 function LanguageField({
   lang,
   onChange,
@@ -301,7 +300,7 @@ function LanguageField({
   );
 }
 
-/** A language as its own readers call it. */
+/** The language's name in that language. */
 function nameOf(lang: string): string {
   try {
     return new Intl.DisplayNames([lang], { type: "language" }).of(lang) ?? lang;

@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { type Problem, stepsOf } from "@/lib/scenario/problem";
 import { Notice } from "../_kit/notice";
 
-/** The file itself, for whoever wants to say more than the sentences do. */
+/** Editor for the lesson's YAML, which can express more than the sentences. */
 export function FileView({
   text,
   lang,
@@ -36,11 +36,14 @@ export function FileView({
 
 const shownMost = 6;
 
-/** Leaves out the list of allowed values, which can be long: the menu of the sentence has it. Types are no words either. */
+/**
+ * Shortens a validation message: omits the allowed values, which the phrase's menu lists, and rewords the type error
+ * for a missing field.
+ */
 const shortly = ({ expected }: Problem) =>
   expected.replace(/, one of .*$/s, "").replace(/^expected \w+, found nothing$/, "this field is missing");
 
-/** The fields of a file that were invalid. */
+/** Lists a file's invalid fields. */
 export function Problems({ problems }: { readonly problems: readonly Problem[] }) {
   if (problems.length === 0) return null;
   const more = problems.length - shownMost;
@@ -81,7 +84,7 @@ const parts: Readonly<Record<string, string>> = {
   traffic: "background traffic",
 };
 
-/** Where a mistake is, as a person would say it: "Act 3, prediction, answers". */
+/** A readable form of an error's path, such as "Act 3, prediction, answers". */
 export function placeWords({ path }: Pick<Problem, "path">): string {
   const [first, at, ...rest] = stepsOf(path);
   if (first !== "acts" || typeof at !== "number") return partOf(first);

@@ -5,7 +5,7 @@ import { hasKept } from "./kept-place";
 
 const KeptList = later(async () => (await import("./kept-list")).KeptList);
 
-/** Lessons kept in this browser. The code that reads them is loaded only where there are some. */
+/** The lessons stored in this browser. The list's code is loaded only if there are any. */
 export function KeptLessons() {
   const [isShown, setShown] = useState(false);
   useEffect(() => setShown(hasKept()), []);

@@ -6,7 +6,7 @@ import { ConfirmButton } from "../_kit/confirm";
 import { forgetLesson, type KeptLesson, keptLessons } from "./kept";
 import { isUnparsed } from "./unparsed";
 
-/** What was made or used on this machine, before everything else. */
+/** Lists the lessons stored in this browser, with Start, Edit and Delete. */
 export function KeptList() {
   const [kept, setKept] = useState<readonly KeptLesson[]>(keptLessons);
   if (kept.length === 0) return null;

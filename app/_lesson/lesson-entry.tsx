@@ -17,7 +17,7 @@ import { lessonInLink } from "./link";
 
 type Wanted = { readonly opened: KeptLesson & Mended; readonly from: "somebody" | "here" };
 
-/** The page is a static file, the same for all lessons: its address says which one is wanted. */
+/** Entry point of the lesson editor. The page is static, so the lesson is read from the URL in the browser. */
 export function LessonEntry() {
   const [wanted, setWanted] = useState<Result<Wanted, string> | null>(null);
   useEffect(() => {
@@ -49,7 +49,7 @@ export function LessonEntry() {
 const blank: Lesson = { name: "My lesson", minutes: newAct.minutes, acts: [newAct] };
 const own = (kept: KeptLesson): Wanted => ({ opened: { ...kept, problems: problemsIn(kept) }, from: "here" });
 
-/** A lesson in the fragment, one that this browser keeps, a bundled one by its name, or one that begins with little. */
+/** The lesson in the fragment, else a stored one (`?kept=`), else a bundled one (`?from=`), else a blank one. */
 async function lessonWanted(): Promise<Result<Wanted, string>> {
   const fragment = location.hash.slice(1);
   if (fragment !== "") {

@@ -8,10 +8,10 @@ import { fromFragment, toFragment } from "../_kit/fragment";
 import type { LessonContent } from "./draft";
 import { unparsedFile } from "./unparsed";
 
-/** The first character says how the rest is written, so that a later version can still read it. */
+/** The fragment's first character, which lets later releases read old links. */
 const written = "1";
 
-/** A whole lesson as an address: compressed, and never sent to any server. */
+/** Compresses a lesson into a URL fragment, which browsers never send to the server. */
 export function linkOf(lesson: Lesson): Promise<string> {
   return linkTo({ version: lessonVersion, ...plainLesson(lesson) });
 }
@@ -23,7 +23,7 @@ export async function linkTo(plain: unknown): Promise<string> {
   return link.href;
 }
 
-/** Reads the fragment of such an address; the error is a sentence for whoever opened it. */
+/** Decodes the fragment of a lesson link. Errors are user-facing messages. */
 export async function lessonInLink(fragment: string): Promise<Result<Mended & LessonContent, string>> {
   if (!fragment.startsWith(written)) return err("This link was made by a newer version of Faultline.");
   try {

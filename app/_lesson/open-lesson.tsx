@@ -2,13 +2,13 @@
 import { useId, useState } from "react";
 import { buttonClass } from "../_kit/button";
 
-/** For whoever begins with nothing, or with what somebody has passed on. */
+/** The "New lesson" and "Open a file" buttons. */
 export function OpenLesson() {
   const [problem, setProblem] = useState<string | null>(null);
   const id = useId();
   async function open(file: File | undefined): Promise<void> {
     if (file === undefined) return;
-    // Most who come here start a lesson that is there: they need not load what reads files.
+    // Loaded on demand, since most visitors start a bundled lesson.
     const { linkOfFile } = await import("./opened-file");
     const link = await linkOfFile(file);
     if (link.ok) location.assign(link.value);

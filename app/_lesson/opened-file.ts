@@ -6,7 +6,10 @@ import { readValueOf } from "@/lib/tools/reading/document";
 import { textIn } from "../_kit/file-text";
 import { linkTo } from "./link";
 
-/** The address that opens a file's lesson, mistakes and all; the error is a sentence for whoever chose the file. */
+/**
+ * A link that opens the file in the editor, even with syntax errors or invalid fields. Errors are user-facing
+ * messages.
+ */
 export async function linkOfFile(file: Blob): Promise<Result<string, string>> {
   const text = await textIn(file, limits.lessonBytes, tooLong);
   if (!text.ok) return text;

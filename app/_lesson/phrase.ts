@@ -1,12 +1,12 @@
 import type { Act, Prediction } from "@/lib/lesson/schema";
 
-/** Bounds of the schema, kept where something is typed. */
+/** The schema's length limits, enforced by the text fields. */
 export const textChars = 300;
 export const titleChars = 100;
 
 /**
- * The act after a change that makes it another experiment. It gets an id of its own, since textbook claims name acts
- * by id, and it loses its expectations. Another cluster also voids the reasons why answers are wrong.
+ * Applies a change that makes the act a different experiment. It gets a custom id, since textbook claims refer to
+ * acts by id, and loses its expectations. Changing the cluster also drops the explanations of wrong answers.
  */
 export function changed(act: Act, change: Partial<Act>): Act {
   const id = act.id.startsWith(own) ? act.id : `${own}${act.id}`.slice(0, idChars);
@@ -20,13 +20,16 @@ const withoutWhy = ({ whyNot: _, ...question }: Prediction): Prediction => quest
 const own = "own-";
 const idChars = 60;
 
-/** One answer of a menu, and the act after it; `act` is null where it cannot be, with the reason. */
+/**
+ * A menu option and the act that results from it. If the option is disabled, `act` is null and `why` gives the
+ * reason.
+ */
 export type Option = { readonly text: string; readonly isOn: boolean } & (
   | { readonly act: Act }
   | { readonly act: null; readonly why: string }
 );
 
-/** One thing that can be changed in the menu of a phrase. */
+/** An input in a phrase's menu. `one` is a radio group; `most` is a text's maximum length. */
 export type Control =
   | { readonly kind: "one"; readonly label: string; readonly options: readonly Option[] }
   | {
@@ -35,7 +38,7 @@ export type Control =
       readonly value: string;
       readonly most: number;
       readonly mayBeEmpty?: boolean;
-      /** What the runs say of it. */
+      /** Simulation result shown beside the label. */
       readonly note?: string | undefined;
       readonly change: (text: string) => Act;
     }
@@ -47,21 +50,21 @@ export type Control =
       readonly range: readonly [least: number, most: number];
       readonly change: (value: number) => Act;
     }
-  /** Things that are done at once, and close the menu. */
+  /** Buttons that apply a change and close the menu. */
   | {
       readonly kind: "deeds";
       readonly label?: string;
       readonly deeds: readonly { readonly text: string; readonly act: Act }[];
     }
-  /** What is rarely needed, one tap away. */
+  /** A collapsed group of rarely used controls. */
   | { readonly kind: "more"; readonly label: string; readonly controls: readonly Control[] };
 
-/** Words of a sentence that can be changed. */
+/** An editable part of a sentence. */
 export type Phrase = {
-  /** The question that its menu answers; no other phrase of the act has it. */
+  /** The menu's title. Unique within the act, so it also identifies the phrase. */
   readonly ask: string;
   readonly words: string;
-  /** The teacher's own words, in the lesson's language. */
+  /** The text is written by the author, in the lesson's language. */
   readonly isOwn?: boolean;
   readonly controls: readonly Control[];
 };

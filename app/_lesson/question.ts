@@ -5,10 +5,10 @@ import { type MeasureName, measureNames } from "@/lib/protocol/lab/measures";
 import type { Tried } from "@/lib/tools/lesson/play";
 import { type Control, changed, type Phrase, type Sentence, textChars, titleChars } from "./phrase";
 
-/** Every run of an act that is over: what was measured, whatever is asked about it. */
+/** An act's completed simulations. Each has every metric, so changing the question needs no rerun. */
 export type Runs = readonly Tried[];
 
-/** In how many runs each answer was right, and in how many none was. */
+/** Counts the runs in which each answer was correct, and those in which none was. */
 export function rightIn({ predict }: Pick<Act, "predict">, runs: Runs) {
   const truths = predict === null ? [] : runs.map(({ measures }) => truthOf(predict, measures));
   const countOf = (truth: number | null) => truths.filter((each) => each === truth).length;
@@ -18,7 +18,7 @@ export function rightIn({ predict }: Pick<Act, "predict">, runs: Runs) {
 const answersMost = 4;
 const answersLeast = 2;
 
-/** What the class is asked before it breaks. Which answer is right the runs say. */
+/** The prediction question as an editable sentence. The simulated runs show which answer is correct. */
 export function questionSentence(act: Act, runs: Runs): Sentence {
   const { predict } = act;
   const phrase: Phrase =
@@ -42,7 +42,7 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
   const { unit, times } = askedMeasures[truth.metric];
   const right = rightIn(act, runs);
   const asking = (change: Partial<Prediction>): Act => ({ ...act, predict: { ...predict, ...change } });
-  /** As many bounds as answers: what the others were right for stays. */
+  /** Keeps one upper bound per answer, preserving the existing bounds. */
   const answering = (next: readonly string[]) =>
     asking({
       answers: [...next],
@@ -131,16 +131,16 @@ function questionsAbout(act: Act) {
 const round = (value: number) => Number(value.toFixed(3));
 
 type Asked = {
-  /** What a question can be about. */
+  /** The metric's label in the menu. */
   readonly about: string;
-  /** How its bounds are written: `times` makes a share a percentage, and ms seconds. */
+  /** Display unit of the bounds. `times` is the conversion factor: fraction to per cent, or ms to seconds. */
   readonly unit: string;
   readonly times: number;
-  /** Whether a run has shown it, and what one says of runs that have, and have not. */
+  /** Whether a run shows the effect. `seen` and `unseen` describe runs that do and do not. */
   readonly isSeen: (measured: number) => boolean;
   readonly seen: string;
   readonly unseen: string;
-  /** Data that is wrong or lost has a mark that nothing else has. */
+  /** Lost or stale data is drawn with a dedicated mark. */
   readonly isLoss: boolean;
   readonly question: NonNullable<Act["predict"]>;
 };
@@ -151,7 +151,7 @@ const plain = { unit: "", times: 1 } as const;
 const some = (measured: number) => measured > 0;
 const aWhile = (measured: number) => measured >= 1000;
 
-/** What an act can be asked for, with a question that works as it stands. */
+/** The metrics that a prediction can be about, each with a default question. */
 export const askedMeasures: Readonly<Record<MeasureName, Asked>> = {
   lostShare: {
     ...percent,

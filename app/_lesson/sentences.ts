@@ -9,7 +9,7 @@ import { changed, type Option, type Phrase, type Sentence, textChars, titleChars
 import { questionSentence, type Runs } from "./question";
 import { takeawaySentence } from "./takeaway";
 
-/** An act read aloud, from its system to what the wall shows in the end. */
+/** Describes a whole act as editable sentences. */
 export function sentencesOf(act: Act, runs: Runs): readonly Sentence[] {
   return [
     systemSentence(act),
@@ -236,7 +236,7 @@ function endSentences(act: Act): readonly Sentence[] {
   ];
 }
 
-/** How many of a class play it: as many as it needs, and few enough to be fast. */
+/** The number of bots that simulate an act: enough for its cluster, but few enough to run quickly. */
 export function botsFor({ cities, cluster }: Act): number {
   return Math.min(limits.sitesPerPod, Math.max(5, cities ?? 0, sitesAtLeast(cluster) ?? 0));
 }

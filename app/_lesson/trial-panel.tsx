@@ -15,7 +15,7 @@ import { runsMost, type Trial } from "./use-trial";
 
 const room = { top: 1, right: 1, bottom: 1, left: 1 };
 
-/** Whether the experiment works, before a class sees it. */
+/** Shows the act's simulation results, so that the author can check the experiment before class. */
 export function TrialPanel({
   act,
   trial: { runs, shown, problem },
@@ -28,9 +28,9 @@ export function TrialPanel({
   readonly trial: Trial;
   readonly lang: string;
   readonly onChange: (act: Act) => void;
-  /** Somebody wants to see the whole run. */
+  /** Opens a full rehearsal. */
   readonly onWatch: () => void;
-  /** What is to be done with the lesson. */
+  /** Action buttons for the lesson. */
   readonly children: ReactNode;
 }) {
   const facts = useMemo(() => (shown === null ? null : mapOf([], shown.picture)), [shown]);
@@ -90,7 +90,7 @@ function Counted({
   const count = seen.filter(Boolean).length;
   const advice = runs.length === runsMost ? adviceFor(act, count) : null;
   const isOver = runs.length === runsMost;
-  // Where no run has shown it, the sentence is about the runs without it: all of them.
+  // If no run showed the effect, the headline counts the runs without it.
   const told = count === 0 ? runs.length : count;
   return (
     <section aria-busy={!isOver}>
@@ -126,14 +126,14 @@ function Counted({
   );
 }
 
-/** A mark a run, in four rows: what the question is about, seen or not. */
+/** One mark per run, highlighted if the run showed the effect in question. */
 function Marks({ seen, isLoss }: { readonly seen: readonly boolean[]; readonly isLoss: boolean }) {
   const look = isLoss ? "rotate-45 bg-diverged" : "rounded-[2px] bg-text";
   const marks = [...seen].sort((a, b) => Number(b) - Number(a));
   return (
     <div aria-hidden="true" className="grid grid-cols-25 gap-y-1.5">
       {Array.from({ length: runsMost }, (_, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: one run is like another.
+        // biome-ignore lint/suspicious/noArrayIndexKey: marks have no identity.
         <span key={i} className="grid h-2.5 place-items-center">
           <i
             className={
@@ -150,7 +150,7 @@ function Marks({ seen, isLoss }: { readonly seen: readonly boolean[]; readonly i
   );
 }
 
-/** Which answer the runs make true. */
+/** Reports which answers were correct, and in how many runs. */
 function Truth({ act, runs, lang }: { readonly act: Act; readonly runs: Runs; readonly lang: string }) {
   const { predict } = act;
   if (predict === null) return null;
@@ -185,7 +185,7 @@ function Truth({ act, runs, lang }: { readonly act: Act; readonly runs: Runs; re
   );
 }
 
-/** What the act's file promises and not every run shows. */
+/** Reports the first of the act's expectations that failed in any run. */
 function Broken({ runs }: { readonly runs: Runs }) {
   const broken = runs.filter((run) => run.broken.length > 0);
   const [first] = broken.flatMap((run) => run.broken);
@@ -203,8 +203,8 @@ function Broken({ runs }: { readonly runs: Runs }) {
 type Advice = { readonly why: string; readonly cure: string; readonly act: Act };
 
 /**
- * Suggests a change where most runs do not show what the question is about; null where none is known. A leader that
- * replicates asynchronously and merely crashes has nearly always replicated its last writes: it must be cut off
+ * Suggests a fix if a question about lost writes shows no loss in at least half the runs; otherwise null. An
+ * asynchronous primary that simply crashes has nearly always replicated its last writes, so it must be partitioned
  * first.
  */
 export function adviceFor(act: Act, seen: number): Advice | null {

@@ -8,13 +8,13 @@ export type TrialQuestion = {
   readonly at: number;
   readonly students: number;
   readonly seeds: readonly number[];
-  /** One run is shown; the others are counted. */
+  /** Also produce the one detailed run that the panel draws. */
   readonly isShown: boolean;
 };
 export type TrialAnswer =
   | { readonly shown: ActShown }
   | { readonly runs: readonly Tried[] }
-  /** Why no class could play it. */
+  /** Why the act cannot run. */
   | { readonly problem: string };
 
 /** Results are posted at most this often: progress stays visible, without a message for each run. */

@@ -9,9 +9,9 @@ import type { Runs } from "./question";
 import { botsFor } from "./sentences";
 import type { TrialAnswer, TrialQuestion } from "./trial-worker";
 
-/** So often an act is played; enough to see what happens only sometimes. */
+/** Enough runs to reveal outcomes that occur only occasionally. */
 export const runsMost = 100;
-/** Debounces typing, so that a half-typed number is not played. */
+/** Avoids simulating a half-typed number. */
 const pauseMs = 150;
 
 export type Trial = {
@@ -25,7 +25,7 @@ const hire = () => new Worker(new URL("./trial-worker.ts", import.meta.url), { t
 const newBots = () =>
   Array.from({ length: handsHere() }, () => createLastAsked<TrialQuestion, TrialAnswer>(hire));
 
-/** Has bots play an act as soon as something about it changes that a run depends on. */
+/** Simulates the selected act in a Worker pool whenever a field that affects the outcome changes. */
 export function useTrial(lesson: Lesson, at: number, isEnabled: boolean): Trial {
   const act = must(lesson.acts[at], "an act of this lesson");
   const [trials, setTrials] = useState<Trials>(new Map());
@@ -39,7 +39,7 @@ export function useTrial(lesson: Lesson, at: number, isEnabled: boolean): Trial 
     },
     [],
   );
-  // biome-ignore lint/correctness/useExhaustiveDependencies: acts of one name are played alike.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the cache key covers every input of a run.
   useEffect(() => {
     if (isKnown || !isEnabled) return;
     bots.current ??= newBots();
@@ -65,7 +65,7 @@ export function useTrial(lesson: Lesson, at: number, isEnabled: boolean): Trial 
   return trials.get(name) ?? nothing;
 }
 
-/** The results of so many variants are cached, so that undoing a change shows them at once. */
+/** Results are cached so that Undo shows them immediately. */
 const trialsKept = 20;
 
 type Trials = ReadonlyMap<string, Trial>;
@@ -81,7 +81,7 @@ function withAnswer(trial: Trial, answer: TrialAnswer): Trial {
   return { ...trial, runs: [...trial.runs, ...answer.runs] };
 }
 
-/** What a run depends on: not on words, nor on what is asked. */
+/** Covers only the fields that affect a run, so editing text or the question triggers no simulation. */
 function nameOf({
   cluster,
   cities,
