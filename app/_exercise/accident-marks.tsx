@@ -4,12 +4,15 @@ import type { Judged } from "./judge-worker";
 type AccidentMarksProps = {
   readonly count: number;
   readonly judged: ReadonlyMap<number, Judged>;
-  /** The accident whose story is on show. */
+  /** Seed of the test case being displayed. */
   readonly shown: number | null;
   readonly onOpen: (seed: number) => void;
 };
 
-/** A mark for each accident: a disc where all is well, a diamond where not. One stop for Tab; arrows go on from there. */
+/**
+ * One mark per test case: a disc for a pass, a diamond for a failure. The grid is a single tab stop; arrow keys move
+ * between failures.
+ */
 export function AccidentMarks({ count, judged, shown, onOpen }: AccidentMarksProps) {
   const wrong = [...judged.values()].filter(({ isWrong }) => isWrong).map(({ seed }) => seed);
   const current = shown !== null && wrong.includes(shown) ? shown : (wrong[0] ?? null);

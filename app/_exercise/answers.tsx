@@ -8,7 +8,7 @@ type AnswersProps = {
   readonly onChange: (code: string) => void;
 };
 
-/** Nobody types a program on a phone: the same exercise is a choice of four small functions. The chosen one is read whole. */
+/** The exercise as a multiple choice of four functions, for phones. The selected function is shown in full. */
 export function Answers({ exercise, code, onChange }: AnswersProps) {
   const mixed = exercise.answers.toSorted((one, other) => hash32(one.name) - hash32(other.name));
   return (
@@ -46,13 +46,13 @@ export function Answers({ exercise, code, onChange }: AnswersProps) {
   );
 }
 
-/** What stands between the first line of a function and its last, moved to the left edge. */
+/** The function's body, dedented. */
 function bodyOf(code: string): string {
   const lines = code.trim().split("\n").slice(1, -1);
   return lines.map((line) => line.slice(2)).join("\n");
 }
 
-/** The line of a function that says what it does. */
+/** The function's longest return expression, as a one-line summary. */
 function gistOf(code: string): string {
   const lines = code.split("\n").map((line) => line.trim());
   const [longest = ""] = lines.filter((line) => line.includes("return")).sort((a, b) => b.length - a.length);

@@ -17,30 +17,32 @@ import { madeOf, type Shown, useJudging } from "./use-judging";
 import { Verdict } from "./verdict";
 
 const CodeEditor = later(async () => (await import("./code-editor")).CodeEditor);
-/** So many functions must have failed before the cure is offered, in exercises that no merge function solves. */
+/**
+ * In exercises that no merge function can solve, the real fix (`cure`) is offered after this many distinct attempts.
+ */
 const triesBeforeCure = 3;
 const typingPauseMs = 80;
 
-/** The first story of each exercise, played with the function that the exercise begins with. */
+/** Each exercise's initial example, precomputed with its starter code. */
 const stories = firstStories as unknown as Readonly<Record<string, Shown>>;
 
 type BenchProps = {
   readonly exercise: Exercise;
   readonly code: string;
   readonly onCode: (code: string) => void;
-  /** At the upper right: where one is among the exercises, or who one is in a class. */
+  /** Top right slot: exercise navigation, or the student's identity in a class. */
   readonly corner: ReactNode;
-  /** Beside the button that tries. */
+  /** Rendered beside the Run tests button. */
   readonly aside: ReactNode;
-  /** Save status and saved versions, below the story. */
+  /** Save status and saved versions, below the example. */
   readonly storage?: ReactNode;
-  /** Goes on from a function that holds; absent where the teacher does. */
+  /** Advances once all tests pass. Absent when the teacher controls the pace. */
   readonly onNext?: (() => void) | undefined;
-  /** Called once the function has run through all accidents. */
+  /** Called when all test cases have run. */
   readonly onTried?: (tried: Tried) => void;
 };
 
-/** One exercise: the function, the story that it is tried on live, and two hundred accidents. */
+/** The workspace for one merge exercise: code editor, an example that reruns on every edit, and the test results. */
 export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, onTried }: BenchProps) {
   const isWide = useWide();
   const judging = useJudging(exercise.id, must(stories[exercise.id], "every exercise begins with a story"));
@@ -50,7 +52,7 @@ export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, 
   const [merge, setMerge] = useState(0);
   const played = useRef(exercise.start);
   useEffect(() => {
-    // The page already holds the story as played with the first function.
+    // The displayed example was already run with this code.
     if (played.current === code) return;
     const timer = setTimeout(() => {
       played.current = code;
@@ -62,7 +64,7 @@ export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, 
   const merges = shown.played.merges;
   const last = Math.max(0, merges.length - 1);
   const step = Math.min(merge, last);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another story begins with its last merge.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new example opens at its last merge.
   useEffect(() => setMerge(last), [shown.story, last]);
   const isOver = judged.size === accidents;
   const wrong = [...judged.values()].filter(({ isWrong }) => isWrong).length;
@@ -169,7 +171,7 @@ export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, 
 const mainButton =
   "min-w-40 text-lead max-lg:min-h-20 max-lg:rounded-[1.75rem] max-lg:text-[2.125rem] max-lg:font-strong";
 
-/** A longer story, merge by merge. */
+/** Steps through the merges of an example. */
 function MergeSteps({
   count,
   at,
@@ -194,17 +196,17 @@ function MergeSteps({
   );
 }
 
-/** The story in sentences: all there is to see where nothing had to be merged. */
+/** The example's events as text. Replaces the diagram when nothing was merged. */
 const Lines = ({ of: { lines } }: { readonly of: Played }) => (
   <ol className="list-decimal self-center pl-6 text-words">
     {lines.map((line, n) => (
-      // biome-ignore lint/suspicious/noArrayIndexKey: a story may say the same twice.
+      // biome-ignore lint/suspicious/noArrayIndexKey: lines can repeat.
       <li key={n}>{line}</li>
     ))}
   </ol>
 );
 
-/** The story in sentences, and as a run in which everything may be changed and every system tried. */
+/** Collapsible event list, with a button that opens the scenario in the sandbox. */
 function Told({ played }: { readonly played: Played }) {
   async function openRun(): Promise<void> {
     const { scenario } = played;

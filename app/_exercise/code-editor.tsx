@@ -31,18 +31,18 @@ const look = EditorView.theme({
 type CodeEditorProps = {
   readonly code: string;
   readonly onChange: (code: string) => void;
-  /** Ctrl or Cmd and Enter. */
+  /** Called on Ctrl+Enter or Cmd+Enter. */
   readonly onTry: () => void;
   readonly fault: Fault | null;
 };
 
-/** A real editor for a dozen lines. Tab leaves it, as it leaves every other field. */
+/** CodeMirror editor for the merge function. Tab moves focus instead of indenting, to avoid a keyboard trap. */
 export function CodeEditor({ code, onChange, onTry, fault }: CodeEditorProps) {
   const place = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView | null>(null);
   const heard = useRef({ onChange, onTry });
   heard.current = { onChange, onTry };
-  // biome-ignore lint/correctness/useExhaustiveDependencies: what is typed lives in the editor; `code` only begins it.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the editor owns the text; `code` is its initial value.
   useEffect(() => {
     if (place.current === null) return;
     const nonce = document.querySelector("script[nonce]");

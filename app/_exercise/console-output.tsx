@@ -1,4 +1,4 @@
-/** What the function logged during the merge on show. */
+/** What the function logged during the displayed merge. */
 export function ConsoleOutput({ lines }: { readonly lines: readonly string[] }) {
   return (
     <section aria-label="Console output">

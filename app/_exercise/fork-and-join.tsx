@@ -7,15 +7,15 @@ import { SiteIcon } from "../_site/site-mark";
 
 type ForkAndJoinProps = {
   readonly merge: Merge;
-  /** What went wrong with the whole story; null while this is not its last merge, or nothing did. */
+  /** Why the test case failed. Null if it passed or this is not its last merge. */
   readonly wrong: string | null;
-  /** Larger, and without what anybody did: a class asks itself. */
+  /** Projector variant: larger, with the operations hidden so that the class can work them out. */
   readonly isWall?: boolean;
-  /** The result on show is still that of the function before the last change. */
+  /** The result is stale: the code has changed and is being rerun. */
   readonly isOld?: boolean;
 };
 
-/** The arguments of the function as a fork in time, and what it returns where both ways join. */
+/** Diagram of a three-way merge: `before` forks into `a` and `b`, which join in the function's result. */
 export function ForkAndJoin({ merge, wrong, isWall = false, isOld = false }: ForkAndJoinProps) {
   const { args, result, fault, didA, didB } = merge;
   const [a, b, before] = args;
@@ -81,7 +81,7 @@ export function ForkAndJoin({ merge, wrong, isWall = false, isOld = false }: For
   );
 }
 
-/** The kinks of the logo: a long run, a step, half a step back. */
+/** Outline of the rift, with the same zigzag as the logo. */
 const crack =
   "M28 50 30 47.5 34 47.3 36 44.8 38 46 41 44.8 48 47 50 52 53 50.4 56 52 58 48.8 61 45 63 46.6 64 50 63 54.5 60 54 57 55.6 54 58 52 56.6 50 60 48 55.5 42 55 39 53 36 55.5 32 53.6Z";
 
@@ -97,7 +97,7 @@ type SideProps = {
   readonly isBelow?: boolean;
 };
 
-/** The value stands outside of its line, what was done there inside. */
+/** One branch of the fork: its value outside the line, its operations inside. */
 function Side({ name, value, before, did, isWall, isBelow = false }: SideProps) {
   return (
     <section>
@@ -120,7 +120,7 @@ function Side({ name, value, before, did, isWall, isBelow = false }: SideProps) 
   );
 }
 
-/** The same story as `ForkAndJoin`, a row each: for phones. */
+/** The content of `ForkAndJoin` as rows, for phones. */
 export function StoryRows({ merge, wrong }: { readonly merge: Merge; readonly wrong: string | null }) {
   const { args, result, fault } = merge;
   const [a, b, before] = args;
@@ -164,7 +164,7 @@ const term = "font-mono text-words font-strong";
 
 type Part = { readonly name: string; readonly text: string };
 
-/** A value in the pieces that people speak of: the things of a list, the lines of a plan, or all of it. */
+/** Splits a value into chips: one per array item or object entry, or a single one for a scalar. */
 function partsOf(value: Json): readonly Part[] {
   if (Array.isArray(value)) return value.map((each) => partOf("", each));
   if (value === null || typeof value !== "object")
@@ -181,9 +181,9 @@ function partOf(name: string, value: Json): Part {
 
 type ValueProps = {
   readonly value: Json;
-  /** What it was: the pieces that are gone since are shown struck through. */
+  /** The previous value. Parts removed since then are struck through. */
   readonly before?: Json | undefined;
-  /** What went wrong, where this value is wrong: the pieces that it speaks of are red. */
+  /** The failure message, if this value is wrong. Parts that it mentions are red. */
   readonly wrong?: string | null;
   readonly isWall?: boolean;
 };

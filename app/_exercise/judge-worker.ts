@@ -10,16 +10,16 @@ type Tried = { readonly exercise: string; readonly cluster: ClusterPatch };
 export type Question = Tried &
   (
     | { readonly ask: "accidents"; readonly seeds: readonly number[] }
-    /** What comes of a story under this function. */
+    /** Runs one test case with the given function. */
     | { readonly ask: "story"; readonly story: Story }
-    /** The smallest part of an accident that still goes wrong. */
+    /** Shrinks a failing test case to a minimal example. */
     | { readonly ask: "smallest"; readonly seed: number }
   );
 export type Judged = {
   readonly seed: number;
   readonly isWrong: boolean;
   readonly saidYes: boolean;
-  /** The digest of what the cities show in the end. */
+  /** Hash of the sites' final state. */
   readonly made: number;
   /** Why the sandbox stopped the function. This ends the test, as every further partition would be as slow. */
   readonly runaway: string | undefined;
@@ -28,7 +28,7 @@ export type Answer =
   | { readonly judged: readonly Judged[] }
   | { readonly story: Story; readonly played: Played };
 
-/** Results are posted at most this often: progress stays visible, without a message for each accident. */
+/** Results are batched and posted at most this often. */
 const tellEveryMs = 100;
 const tell = (answer: Answer) => self.postMessage(answer);
 

@@ -9,7 +9,7 @@ import type { Answer, Judged, Question } from "./judge-worker";
 
 const hire = () => new Worker(new URL("./judge-worker.ts", import.meta.url), { type: "module" });
 
-/** A Worker that plays stories. A new question replaces the one under way. */
+/** A Worker that runs test cases. A new request replaces the one in progress. */
 const createJudge = () => createLastAsked<Question, Answer>(hire);
 type Judge = ReturnType<typeof createJudge>;
 
@@ -17,17 +17,17 @@ const always = () => true;
 
 const newCrowd = () => Array.from({ length: handsHere() }, createJudge);
 
-/** A story, and what came of it. */
+/** A test case and its outcome. */
 export type Shown = { readonly story: Story; readonly played: Played };
 
 const seeds = Array.from({ length: accidents }, (_, n) => n + 1);
 
-/** Functions that make the same of all accidents have the same digest, however they are written. */
+/** Behavioural fingerprint: equal for functions that reach the same final state in every test case. */
 export function madeOf(judged: ReadonlyMap<number, Judged>): number {
   return hash32(seeds.map((seed) => judged.get(seed)?.made ?? 0).join());
 }
 
-/** What has become of the accidents, and the story on show: one judge plays that, the others share the accidents. */
+/** Runs an exercise's tests in Workers. One Worker runs the displayed example; a pool shares the test suite. */
 export function useJudging(exercise: string, first: Shown) {
   const judges = useRef<{ readonly all: readonly Judge[]; readonly one: Judge } | null>(null);
   judges.current ??= { all: newCrowd(), one: createJudge() };
@@ -52,7 +52,7 @@ export function useJudging(exercise: string, first: Shown) {
     setPlaying(false);
   }, []);
 
-  /** The story on show once more, under another function. */
+  /** Reruns the displayed example with another function. */
   const replay = useCallback(
     (cluster: ClusterPatch) => {
       setPlaying(true);
@@ -92,7 +92,7 @@ export function useJudging(exercise: string, first: Shown) {
     },
     [exercise, open],
   );
-  /** The function was changed: drops the results, which belong to the one before. */
+  /** Cancels the test run and clears its results. Call when the code changes. */
   const forget = useCallback(() => {
     for (const judge of judges.current?.all ?? []) judge.drop();
     setJudged(new Map());

@@ -6,7 +6,7 @@ type VerdictProps = {
   readonly exercise: Exercise;
   readonly judged: ReadonlyMap<number, Judged>;
   readonly isCured: boolean;
-  /** The example on show is one of the failed tests. */
+  /** The displayed example is one of the failed tests. */
   readonly isOpen: boolean;
 };
 

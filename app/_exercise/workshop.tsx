@@ -19,7 +19,7 @@ import { linkOf, solutionInLink } from "./link";
 import { SavedVersions } from "./saved-versions";
 import { useProgress } from "./use-progress";
 
-/** The page is a static file, the same for all exercises: its address says which one is wanted. */
+/** Entry point of the merge page. The page is static, so the exercise is read from the URL in the browser. */
 export function ExerciseEntry() {
   const [draft, setDraft] = useState<Result<MergeDraft, string> | null>(null);
   useEffect(() => {
@@ -48,7 +48,7 @@ export function ExerciseEntry() {
   );
 }
 
-/** The exercises in their order, one at a time. */
+/** Shows one exercise at a time, with navigation, autosave and progress. */
 function Workshop({ opened }: { readonly opened: MergeDraft }) {
   const [draft, setDraft] = useState(opened);
   const progress = useProgress();
