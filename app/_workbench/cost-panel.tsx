@@ -10,7 +10,7 @@ import type { Price } from "@/lib/tools/solo/price";
 import { LossMark } from "../_site/site-mark";
 import type { Trial, Tried } from "./price-worker";
 
-/** One measured figure in its unit; null is said in words. */
+/** A metric formatted for display. */
 type Figure = { readonly value: string; readonly unit: string };
 
 const vote = ({ voteMs }: Price): Figure =>
@@ -27,7 +27,10 @@ const rows = [
   { of: lost, what: "acknowledged writes lost" },
 ] as const;
 
-/** What a configuration costs beside the one that runs, and what it promises. */
+/**
+ * Compares the edited configuration's latency, downtime and lost writes with the running one's, and lists its
+ * guarantees.
+ */
 export function CostPanel({
   present,
   wanted,
@@ -37,7 +40,7 @@ export function CostPanel({
   readonly present: Cluster;
   readonly wanted: Cluster;
   readonly priceOf: PriceOf;
-  /** What is to be done with it. */
+  /** Action buttons. */
   readonly children: ReactNode;
 }) {
   const [before, after] = [priceOf(present), priceOf(wanted)];
@@ -89,7 +92,7 @@ export function CostPanel({
   );
 }
 
-/** "95 → 189 ms"; one number where nothing changes, a dash while it is measured. */
+/** Renders "95 → 189 ms", a single value if unchanged, or a dash if the configuration cannot run. */
 function Change({
   before,
   after,
@@ -115,7 +118,7 @@ function Change({
   );
 }
 
-/** The price of one answer in two short columns. */
+/** Write latency and lost writes for one menu option. */
 export function PriceTag({ price }: { readonly price: Price | null | undefined }) {
   if (price === undefined) return <span className="text-muted">…</span>;
   if (price === null) return <span className="text-muted">unavailable</span>;
@@ -131,10 +134,10 @@ export function PriceTag({ price }: { readonly price: Price | null | undefined }
   );
 }
 
-/** One thing that a cluster promises, or says openly that it does not. */
+/** A guarantee, and whether the cluster provides it. */
 type PromiseLine = { readonly text: string; readonly isKept: boolean };
 
-/** What a class may rely on, in its own words; what has no meaning for a cluster is left out. */
+/** The guarantees that are relevant to this cluster, worded for students. */
 export function promisesOf(cluster: Cluster): readonly PromiseLine[] {
   const isMerged = !["lww", "lww-hlc"].includes(cluster.merge);
   const hasManyWriters = everySiteWrites(cluster.mode);
@@ -145,7 +148,7 @@ export function promisesOf(cluster: Cluster): readonly PromiseLine[] {
     line(
       survives,
       isInOnePlace ? "Writes survive if their city does" : "Acknowledged writes survive",
-      // With nothing broken, too: between far cities two votes often cross.
+      // Even without a fault, since writes at distant sites are often concurrent.
       hasManyWriters ? "Conflicting writes are lost" : "Acknowledged writes can be lost",
     ),
     ...(hasManyWriters
@@ -166,29 +169,32 @@ export function promisesOf(cluster: Cluster): readonly PromiseLine[] {
   ];
 }
 
-/** In how many places a write surely is when it is confirmed: a burnt disk takes what was in one only. */
+/**
+ * A lower bound on the replicas that hold a write when it is acknowledged. With only one, a lost disk loses the
+ * write.
+ */
 function placesOf({ mode, merge, quorum, ack, failover }: Cluster): number {
   if (mode === "consensus" || merge === "certify") return 2;
   if (mode === "quorum") return quorum.w;
   return mode === "active-passive" && !(failover === "none" && ack === "async") ? 2 : 1;
 }
 
-/** What is known of a configuration: its price, null where it could not be run, `undefined` while it runs. */
+/** Looks up a configuration's simulated cost: null if it cannot run, `undefined` while pending. */
 export type PriceOf = (cluster: Cluster) => Price | null | undefined;
 
 type Prices = {
   readonly subscribe: (listener: () => void) => () => void;
-  /** Changes with every price that comes in. */
+  /** The number of results, used as the store's snapshot. */
   readonly count: () => number;
   readonly priceOf: PriceOf;
-  /** Has these tried next, in this order, and forgets what was asked before and not begun. */
+  /** Replaces the queue. A simulation in progress still completes. */
   readonly want: (clusters: readonly Cluster[]) => void;
   readonly close: () => void;
 };
 
 const nameOf = (cluster: Cluster) => canonicalJson(cluster as unknown as Json);
 
-/** Tries configurations one after the other in a Worker, and remembers what each came to. */
+/** Simulates configurations one at a time in a Worker and caches the results. */
 function createPrices(sites: readonly City[]): Prices {
   const known = new Map<string, Price | null>();
   const listeners = new Set<() => void>();
@@ -228,11 +234,11 @@ function createPrices(sites: readonly City[]): Prices {
 
 const nothing = { subscribe: () => () => undefined, count: () => 0 };
 
-/** Measures these configurations while somebody looks at them, the first ones first. */
+/** Simulates the given configurations in order while the component is mounted. */
 export function usePrices(sites: readonly City[], wanted: readonly Cluster[]): PriceOf {
   const [prices, setPrices] = useState<Prices | null>(null);
   const places = sites.map(({ id }) => id).join();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the list is made anew with every picture, its cities are not.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: every snapshot has a new array, so compare by id.
   useEffect(() => {
     const made = createPrices(sites);
     setPrices(made);
@@ -241,7 +247,7 @@ export function usePrices(sites: readonly City[], wanted: readonly Cluster[]): P
   const source = prices ?? nothing;
   useSyncExternalStore(source.subscribe, source.count, source.count);
   const names = wanted.map(nameOf).join();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: equal configurations need not be asked for again.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: equal configurations need not be queued again.
   useEffect(() => prices?.want(wanted), [prices, names]);
   return prices?.priceOf ?? (() => undefined);
 }

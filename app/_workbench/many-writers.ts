@@ -39,7 +39,7 @@ function compare({ repair }: Cluster): Phrase {
   );
 }
 
-/** When a deletion is forgotten, and with a time how long that is. */
+/** Tombstone retention, including the grace period if it is fixed. */
 function tombstones({ repair: { tombstoneMs } }: Cluster): Sentence {
   const forgotten = typeof tombstoneMs === "number" ? tombstoneMs : 30_000;
   return [
@@ -87,7 +87,7 @@ function silence({ detector }: Cluster): Sentence {
   ];
 }
 
-/** Every city takes writes and tells the others. */
+/** Editable sentences for an active-active cluster. */
 export function activeActive({ cluster }: Subject): readonly Sentence[] {
   const isCertified = cluster.merge === "certify";
   const rules: Sentence =
@@ -110,7 +110,7 @@ const delivery = one("When is a replicated write applied?", [
   ["in causal order", { causal: true }],
 ]);
 
-/** What of many writers few classes change. */
+/** Advanced active-active settings. */
 export function activeActiveFinePrint({ cluster }: Subject): readonly Sentence[] {
   const { merge, lww } = cluster;
   return [
@@ -138,7 +138,7 @@ export function activeActiveFinePrint({ cluster }: Subject): readonly Sentence[]
   ];
 }
 
-/** Some cities answer for each key, and enough of them must. */
+/** Editable sentences for a leaderless quorum cluster. */
 export function quorum({ cluster, sites }: Subject): readonly Sentence[] {
   const { n, r, w, scope } = cluster.quorum;
   const copies = Math.min(n, sites.length);
@@ -181,7 +181,7 @@ export function quorum({ cluster, sites }: Subject): readonly Sentence[] {
   ];
 }
 
-/** What of quorums few classes change. */
+/** Advanced quorum settings. */
 export function quorumFinePrint({ cluster }: Subject): readonly Sentence[] {
   const { repair, merge } = cluster;
   return [

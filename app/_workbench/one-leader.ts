@@ -6,7 +6,7 @@ import { route } from "./shared-phrases";
 
 const acksWithCopies: readonly Cluster["ack"][] = ["remote-write", "sync", "remote-apply"];
 
-/** How many copies must have a write before it counts: the few that people choose between, and the present number. */
+/** The acknowledgement policy. Synchronous options cover one replica, a majority, all, and the current count. */
 function ack({ cluster, sites }: Subject): Phrase {
   const copies = Math.max(1, sites.length - 1);
   const most = Math.floor(copies / 2) + 1;
@@ -47,7 +47,7 @@ export function readFrom({ mode, readFrom }: Cluster): Phrase {
   ]);
 }
 
-/** The number within the answer above, where it has one. */
+/** The numeric parameter of the `readFrom` policy, if it has one. */
 export function readFromAmount({ mode, readFrom }: Cluster): Sentence {
   if (typeof readFrom !== "object") return [];
   return "maxLagOps" in readFrom
@@ -89,7 +89,7 @@ const failover = one("Who decides on failover?", [
   ["nobody", { failover: "none" }],
 ]);
 
-/** How the sentence about the next leader goes on, which depends on who decides. */
+/** The rest of the failover sentence, by who decides. */
 const decides: Readonly<Record<Cluster["failover"], string>> = {
   lease: " promotes the most up-to-date replica.",
   votes: " vote to promote the most up-to-date replica.",
@@ -133,7 +133,7 @@ const failback = one("Is failback automatic?", [
   ["becomes primary again (failback)", { failback: "preempt" }],
 ]);
 
-/** Each copy after the one before it, so that the leader sends to one only. */
+/** A cascading topology: each replica streams from the previous one, so the primary feeds only the first. */
 function chainOf(sites: readonly City[]): Record<string, string | null> {
   return Object.fromEntries(sites.slice(1).map(({ id }, i) => [id, i === 0 ? null : (sites[i]?.id ?? null)]));
 }
@@ -156,7 +156,7 @@ export const pace = ({ detector: { heartbeatMs, timeoutMs } }: Cluster) =>
     })),
   ] as const;
 
-/** One city leads and the others copy it. */
+/** Editable sentences for a primary-replica cluster. */
 export function activePassive(subject: Subject): readonly Sentence[] {
   const { cluster } = subject;
   const [heartbeat, timeout] = pace(cluster);
@@ -189,7 +189,7 @@ export function activePassive(subject: Subject): readonly Sentence[] {
   ];
 }
 
-/** What of one leader and its copies few classes change. */
+/** Advanced primary-replica settings. */
 export function activePassiveFinePrint(subject: Subject): readonly Sentence[] {
   const { cluster, sites } = subject;
   const copies = Math.max(1, sites.length - 1);
@@ -338,7 +338,7 @@ function storeSentence({ cluster, sites }: Subject): Sentence {
   ];
 }
 
-/** City by city, whom it copies. */
+/** One sentence per replica for choosing its upstream. */
 function upstreamSentences({ cluster, sites }: Subject): readonly Sentence[] {
   return sites
     .slice(1)

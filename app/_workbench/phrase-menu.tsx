@@ -5,13 +5,13 @@ import { PhraseMenuFrame } from "../_kit/phrase";
 import { type PriceOf, PriceTag } from "./cost-panel";
 import { type Answer, after, isChosen, type Phrase, type Subject } from "./phrase";
 
-/** Every answer to a phrase with what it leads to. What no system could run says why. */
+/** A menu option and the cluster that results from it, or the reason why that configuration is invalid. */
 export type Offer = { readonly text: string; readonly isOn: boolean } & (
   | { readonly cluster: Cluster }
   | { readonly cluster: null; readonly why: string }
 );
 
-/** What may be answered to a phrase, in the order of its menu. */
+/** A phrase's options, in menu order. */
 export function offersOf(subject: Subject, phrase: Phrase): readonly Offer[] {
   return answersTo(phrase).map(({ isOn, ...answer }) => {
     const result = after(subject, answer.patch);
@@ -45,7 +45,7 @@ function answersTo(phrase: Phrase): readonly (Answer & { readonly isOn?: boolean
   }
 }
 
-/** An open choice: its answers with their prices. Arrow keys move, Escape closes. */
+/** A phrase's menu, showing each option's simulated cost. Arrow keys select; Escape closes. */
 export function PhraseMenu({
   id,
   ask,
@@ -58,14 +58,14 @@ export function PhraseMenu({
   children,
 }: {
   readonly id: string;
-  /** The question that the answers answer. */
+  /** The menu's title. */
   readonly ask: string;
   readonly groups: readonly { readonly label?: string; readonly offers: readonly Offer[] }[];
   readonly isOneOf?: boolean;
   readonly priceOf: PriceOf;
   readonly onChoose: (cluster: Cluster) => void;
   readonly onClose: () => void;
-  /** Above the answers. */
+  /** Rendered above the options. */
   readonly head?: ReactNode;
   readonly children?: ReactNode;
 }) {
@@ -118,7 +118,7 @@ function OfferRow({
         disabled={cluster === null}
         onChange={() => cluster !== null && onChoose(cluster)}
       />
-      {/* On a phone the price stands below its answer, so that no answer is broken into pieces. */}
+      {/* On a phone the cost goes below the label, so that the label has the full width. */}
       <span className="flex min-w-0 flex-1 flex-col gap-1 lg:flex-row lg:items-center lg:gap-4">
         <span className="min-w-0 flex-1 font-city max-lg:text-label max-lg:tracking-[-0.01em]">{text}</span>
         {cluster === null ? (
@@ -131,7 +131,7 @@ function OfferRow({
   );
 }
 
-/** Any other amount, typed. */
+/** Input for a number that the menu does not list. */
 export function OwnAmount({
   subject,
   phrase,

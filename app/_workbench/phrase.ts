@@ -5,18 +5,21 @@ import type { City } from "@/lib/scenario/cities";
 import { resolveCluster } from "@/lib/scenario/cluster";
 import { unfitFor } from "@/lib/scenario/combinations";
 
-/** What the sentences speak of: the cluster as it would be, and the cities that run it. */
+/** The configuration being edited and the sites that would run it. */
 export type Subject = { readonly cluster: Cluster; readonly sites: readonly City[] };
 
-/** One answer: the words that stand in the sentence, and what it changes. */
+/** An option: its text in the sentence, and the patch that it applies. */
 export type Answer = { readonly text: string; readonly patch: ClusterPatch };
 
-/** Words of a sentence that are a choice. `ask` is the question that they answer. */
+/**
+ * An editable part of a sentence. `ask` is its menu's title. For an amount, `usual` lists suggested values and `tell`
+ * formats one.
+ */
 export type Phrase = { readonly ask: string } & (
   | {
       readonly kind: "one";
       readonly answers: readonly Answer[];
-      /** The answers are names that somebody else has given: they keep their small letters. */
+      /** The options are a vendor's literal setting values and must not be capitalised. */
       readonly isVerbatim?: true;
     }
   | {
@@ -33,17 +36,17 @@ export type Phrase = { readonly ask: string } & (
       readonly usual: readonly number[];
       readonly range: readonly [least: number, most: number];
       readonly tell: (value: number) => string;
-      /** What a typed number counts: "ms", "copies". */
+      /** Label beside the custom value input, such as "ms" or "replicas". */
       readonly unit: string;
       readonly patch: (value: number) => ClusterPatch;
     }
   | { readonly kind: "rules" }
 );
 
-/** A sentence read aloud: plain words, and phrases between them. */
+/** Plain text interleaved with editable phrases. */
 export type Sentence = readonly (string | Phrase)[];
 
-/** True when the cluster already is what the answer would make of it. */
+/** True if the cluster already matches the option's patch. */
 export function isChosen(cluster: Cluster, { patch }: Answer): boolean {
   return Object.entries(patch).every(([axis, value]) => holds(cluster[axis as keyof Cluster], value));
 }
@@ -58,11 +61,11 @@ function isPlain(value: unknown): value is Readonly<Record<string, unknown>> {
 }
 
 function same(a: unknown, b: unknown): boolean {
-  // An axis that may be absent says no where it is.
+  // An absent optional setting equals false.
   return canonicalJson((a ?? false) as Json) === canonicalJson((b ?? false) as Json);
 }
 
-/** The words that stand in the sentence now, in pieces: what joins several of them is no part of the choice. */
+/** The phrase's current text: one string per selected option, without separators. */
 export function wordsOf(cluster: Cluster, phrase: Phrase): readonly string[] {
   switch (phrase.kind) {
     case "one":
@@ -82,7 +85,7 @@ export function wordsOf(cluster: Cluster, phrase: Phrase): readonly string[] {
   }
 }
 
-/** The cluster after an answer; the error is the reason why no such system could run here. */
+/** Applies a patch and checks the result against the sites. Errors are user-facing messages. */
 export function after({ cluster, sites }: Subject, patch: ClusterPatch): Result<Cluster, string> {
   const wanted = resolveCluster(patch, cluster);
   const problem = wanted.ok
@@ -94,24 +97,24 @@ export function after({ cluster, sites }: Subject, patch: ClusterPatch): Result<
   return wanted.ok && problem === null ? wanted : err(reasonOf(problem?.expected ?? ""));
 }
 
-/** Of "expected X: because Y" a person who looks at the choice needs only Y. */
+/** Extracts the reason from a message of the form "expected X: reason". */
 function reasonOf(expected: string): string {
   const [, ...why] = expected.split(": ");
   return why.length === 0 ? expected : why.join(": ");
 }
 
-/** "1 s", "0.5 s", "2 min". */
+/** Formats as "1 s", "0.5 s" or "2 min". */
 export function duration(ms: number): string {
   if (ms >= 120_000 && ms % 60_000 === 0) return `${ms / 60_000} min`;
   return ms < 100 && ms > 0 ? `${ms} ms` : `${Number((ms / 1000).toFixed(2))} s`;
 }
 
-/** A choice of one, from words and what each sets. */
+/** Builds a single-choice phrase. */
 export function one(ask: string, answers: readonly (readonly [text: string, patch: ClusterPatch])[]): Phrase {
   return { kind: "one", ask, answers: answers.map(([text, patch]) => ({ text, patch })) };
 }
 
-/** A length of time, with the lengths that people usually want. */
+/** Builds a duration phrase. All values are in ms. */
 export function time(
   ask: string,
   value: number,
@@ -122,7 +125,7 @@ export function time(
   return { kind: "amount", unit: "ms", tell: duration, ask, value, range, usual, patch };
 }
 
-/** A small number of things. */
+/** Builds an integer phrase that suggests values up to 5. */
 export function count(
   ask: string,
   value: number,

@@ -7,7 +7,7 @@ import { SelectField, TextField } from "../_kit/field";
 const fresh: AppRule = { key: "", rule: "latest" };
 const rulesAtMost = 50;
 
-/** The application's own merge rules, edited while the pod runs. What is wrong with one stands below it. */
+/** Editor for application merge rules, with inline validation. */
 export function RulesEditor({
   rules,
   onChange,
@@ -110,7 +110,7 @@ const ruleChoices: readonly { readonly value: AppRule["rule"]; readonly text: st
   { value: "union", text: "union: the elements of both lists" },
 ];
 
-/** Why a rule of the list cannot be sent, in one sentence; null when it can. */
+/** A user-facing validation error, or null if the rule is valid. */
 export function ruleProblem(rule: AppRule): string | null {
   if (appRuleSchema.safeParse(rule).success) return null;
   if (rule.key === "")
@@ -119,7 +119,7 @@ export function ruleProblem(rule: AppRule): string | null {
   return `A field name can have at most ${limits.keyChars} characters.`;
 }
 
-/** Why a rule of the list would never be asked, in one sentence; null where it may be. */
+/** A warning if another rule shadows this one; otherwise null. */
 function ruleWarning(rules: readonly AppRule[], at: number): string | null {
   const rule = rules[at];
   if (rule === undefined || rule.key === "") return null;
@@ -132,7 +132,7 @@ function ruleWarning(rules: readonly AppRule[], at: number): string | null {
   return `Rule ${shadowing + 1} already covers these keys, so this rule will never apply.`;
 }
 
-/** True when every key that `narrow` names is one that `wide` names. */
+/** True if the pattern `wide` matches every key that `narrow` does. */
 function covers(wide: string, narrow: string): boolean {
   if (!wide.endsWith("*")) return wide === narrow;
   return narrow.replace(/\*$/, "").startsWith(wide.slice(0, -1));

@@ -7,10 +7,10 @@ import { activePassive, activePassiveFinePrint, pace, readFrom, readFromAmount, 
 import { count, one, type Sentence, type Subject } from "./phrase";
 import { route, routeFinePrint } from "./shared-phrases";
 
-/** A whole configuration, read aloud: what matters, and the fine print behind it. */
+/** A configuration as sentences, split into main and advanced settings. */
 export type Reading = { readonly main: readonly Sentence[]; readonly finePrint: readonly Sentence[] };
 
-/** The sentences of a cluster. Every axis that means something in its mode is a phrase in one of them. */
+/** Describes a cluster as editable sentences. Every setting that applies to its mode appears as a phrase. */
 export function readAloud(subject: Subject): Reading {
   const { main, finePrint } = ofMode(subject);
   const told = (sentences: readonly Sentence[]) => sentences.filter((sentence) => sentence.length > 0);
@@ -20,7 +20,7 @@ export function readAloud(subject: Subject): Reading {
   };
 }
 
-/** "In PostgreSQL terms, synchronous_commit is on." The settings that people know a system by. */
+/** The vendor's names for the settings: "In PostgreSQL terms, synchronous_commit is on." */
 function inItsWords(cluster: Cluster): Sentence {
   const system = systemOf(cluster);
   const known = settingsOf(system);

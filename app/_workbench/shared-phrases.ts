@@ -2,7 +2,7 @@ import type { Cluster } from "@/lib/protocol/cluster";
 import { primaryTerm } from "@/lib/protocol/primary-term";
 import { count, one, type Phrase, type Sentence, time } from "./phrase";
 
-/** How a customer finds its city. */
+/** The client routing policy. */
 export function route({ mode, route }: Cluster): Phrase {
   const dns = typeof route === "object" && "dnsTtlMs" in route ? route : { dnsTtlMs: 5000 };
   const proxy =
@@ -23,7 +23,7 @@ export function route({ mode, route }: Cluster): Phrase {
   ]);
 }
 
-/** The numbers within the way of customers, where it has some. */
+/** The parameters of DNS or proxy routing; empty for other policies. */
 export function routeFinePrint({ route }: Cluster): Sentence {
   if (typeof route !== "object") return [];
   if ("dnsTtlMs" in route) {
@@ -58,7 +58,7 @@ export function routeFinePrint({ route }: Cluster): Sentence {
   ];
 }
 
-/** What a person who moves between cities may rely on. */
+/** The session guarantees for clients that move between sites. */
 export function session({ session }: Cluster): Phrase {
   return {
     kind: "several",

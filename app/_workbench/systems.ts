@@ -8,7 +8,7 @@ import { groupsBy, isMeant, questions, whoWrites, writers } from "../_presets/qu
 import { after, type Subject } from "./phrase";
 import type { Offer } from "./phrase-menu";
 
-/** A mode with its defaults, which is no product: listed after the systems of that mode. */
+/** Names for each mode's default configuration, listed after that mode's presets. */
 const plain: Readonly<Record<ClusterMode, string>> = {
   "active-passive": "Generic active-passive",
   consensus: "Generic Raft",
@@ -17,13 +17,13 @@ const plain: Readonly<Record<ClusterMode, string>> = {
   single: "Generic single server",
 };
 
-/** What a cluster is called: the system that it works like, or that it is nobody's but yours. */
+/** The matching preset's title, else the generic name, else "Custom system". */
 export function systemName(cluster: Cluster): string {
   const preset = systemOf(cluster);
   return presets.find(({ name }) => name === preset)?.title ?? plainName(cluster) ?? "Custom system";
 }
 
-/** The name on a heading: what is left out after a comma or in brackets, the sentences under it say. */
+/** Drops the qualifier after a comma or bracket, for headings. */
 export function shortName(name: string): string {
   return name.replace(/(, | \().*$/, "");
 }
@@ -32,12 +32,11 @@ function plainName(cluster: Cluster): string | null {
   return isSame(cluster, plainOf[cluster.mode]) ? plain[cluster.mode] : null;
 }
 
-/** True for two configurations that differ in nothing. */
 export function isSame(a: Cluster, b: Cluster): boolean {
   return canonicalJson(a as unknown as Json) === canonicalJson(b as unknown as Json);
 }
 
-/** The systems that a class can choose and somebody looks for, under their answers to a question; those that its cities cannot run say why. */
+/** The system menu, filtered and grouped. Systems that cannot run on these sites are disabled with a reason. */
 export function systemOffers(subject: Subject, { typed, ask }: Wanted) {
   const name = systemName(subject.cluster);
   const offer = (text: string, patch: Parameters<typeof after>[1]): Offer => {

@@ -14,12 +14,12 @@ import { RulesEditor, ruleProblem } from "./rules-editor";
 import { readAloud } from "./sentences";
 import { isSame, shortName, systemName, systemOffers } from "./systems";
 
-/** Which choice is open: the system's name, or a phrase by its sentence and its question. */
+/** The open menu: the system picker, or a phrase identified by its sentence and title. */
 type Open = "system" | { readonly sentence: string; readonly ask: string } | null;
 
 /**
- * The whole configuration, read aloud. Underlined words are choices; what one would cost is measured while
- * somebody looks at it. Nothing happens to the class until it is used.
+ * Edits a cluster's configuration as sentences with selectable phrases, simulating the cost of each visible option.
+ * Changes stay in a local draft until applied.
  */
 export function Workbench({
   cluster: present,
@@ -29,9 +29,9 @@ export function Workbench({
 }: {
   readonly cluster: Cluster;
   readonly sites: readonly City[];
-  /** Takes a configuration to the class and tells whether it did; null while nothing could run it. */
+  /** Applies a configuration and resolves to whether that succeeded. Null while there is nothing to apply it to. */
   readonly use: ((cluster: Cluster, name: string) => Promise<boolean>) | null;
-  /** The way to everything else. */
+  /** Rendered below the sentences. */
   readonly children: ReactNode;
 }) {
   const [draft, setDraft] = useState<Cluster | null>(null);
@@ -132,7 +132,7 @@ export function Workbench({
   );
 }
 
-/** What an open choice offers, to be measured. */
+/** The valid configurations in the open menu, which need simulating. */
 function offered(subject: Subject, open: Open, systems: ReturnType<typeof systemOffers>): readonly Cluster[] {
   if (open === null) return [];
   const { main, finePrint } = readAloud(subject);
@@ -160,7 +160,7 @@ function Paragraphs({ sentences, ...page }: PageState & { readonly sentences: re
   return sentences.map((sentence) => <Paragraph key={nameOf(sentence)} sentence={sentence} {...page} />);
 }
 
-/** What tells a sentence from the others, whatever is chosen in it: its first question, or its words. */
+/** A React key that is stable across selections: the first phrase's title, or else the text. */
 function nameOf(sentence: Sentence): string {
   const phrase = sentence.find((part): part is Phrase => typeof part !== "string");
   return phrase?.ask ?? sentence.join("");
