@@ -1,19 +1,19 @@
 import { questions } from "./questions";
 
-/** What a list of systems is narrowed to, and by which question it is ordered. */
+/** `typed` is the search text; `ask` is the selected grouping or sort order. */
 export type Wanted = { readonly typed: string; readonly ask: string };
 
 const box =
   "min-h-11 min-w-0 rounded-[0.875rem] border-[1.5px] border-outline bg-surface px-4 text-base text-text";
 
-/** Finds a system in a long list: by its name, or by the answer to a question. */
+/** Search field and grouping selector for a list of systems. */
 export function FindSystem({
   wanted: { typed, ask },
   first = [],
   onChange,
 }: {
   readonly wanted: Wanted;
-  /** Further orders, before those by a question. */
+  /** Extra sort orders, listed before the groupings. */
   readonly first?: readonly string[];
   readonly onChange: (wanted: Wanted) => void;
 }) {

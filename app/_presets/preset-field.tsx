@@ -2,13 +2,13 @@ import { presets } from "@/lib/scenario/presets/all";
 import { SelectField } from "../_kit/field";
 import { groupsBy, whoWrites } from "./questions";
 
-/** Systems by who may write, as menus group them. */
+/** Presets grouped by replication mode. */
 const groups = groupsBy(whoWrites).map(({ label, presets: members }) => ({
   label,
   options: members.map(({ name, title }) => ({ value: name, text: title })),
 }));
 
-/** Chooses a preset and tells what it is; an empty name is none, told by `placeholder`. */
+/** Preset selector. An empty name means no selection and shows `placeholder`. */
 export function PresetField({
   label,
   name,
@@ -32,7 +32,7 @@ export function PresetField({
   );
 }
 
-/** The preset in a paragraph, and where to read on. */
+/** The preset's summary, with a link to its documentation. */
 export function PresetWords({ name }: { readonly name: string }) {
   const preset = presets.find((each) => each.name === name);
   if (preset === undefined) return null;

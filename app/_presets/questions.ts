@@ -4,7 +4,7 @@ import type { Accident, Expectation } from "@/lib/scenario/expected/expected";
 import { presets } from "@/lib/scenario/presets/all";
 import type { Preset } from "@/lib/scenario/presets/preset";
 
-/** Something that people choose a system by, and which systems have which answer. */
+/** A criterion for grouping systems: a question, and each preset's answer to it. */
 export type Question = { readonly ask: string; readonly answerOf: (preset: Preset) => string };
 
 export const writers: Readonly<Record<ClusterMode, string>> = {
@@ -15,7 +15,10 @@ export const writers: Readonly<Record<ClusterMode, string>> = {
   single: "No replication",
 };
 
-/** Answers from what an expert expects of each system under six accidents, to which a test holds its miniature. */
+/**
+ * Derives an answer from the system's expected behaviour in six fault scenarios, which tests check each preset
+ * against.
+ */
 function byExpectation(
   answer: (of: (accident: Accident) => Expectation, all: readonly Expectation[]) => string,
 ): Question["answerOf"] {
@@ -25,7 +28,7 @@ function byExpectation(
   };
 }
 
-/** By this one lists are ordered while nobody asks. */
+/** The default grouping. */
 export const whoWrites: Question = {
   ask: "Who accepts writes?",
   answerOf: ({ cluster: { mode } }) => writers[mode],
@@ -52,7 +55,7 @@ export const questions: readonly Question[] = [
 
 export type Group = { readonly label: string; readonly presets: readonly Preset[] };
 
-/** Every system under its answer to a question, the answers in the order in which menus show the systems. */
+/** Groups the presets by their answer, in preset order. */
 export function groupsBy({ answerOf }: Question): readonly Group[] {
   const groups = new Map<string, Preset[]>();
   for (const preset of presets) {
@@ -64,7 +67,7 @@ export function groupsBy({ answerOf }: Question): readonly Group[] {
   return [...groups].map(([label, members]) => ({ label, presets: members }));
 }
 
-/** The systems that let the same cities write as this one, and lose writes alike; none for what is no preset. */
+/** Other presets with the same replication mode and write-loss behaviour. Empty if `name` is not a preset. */
 export function systemsLike(name: string | null): readonly string[] {
   const own = presets.find((preset) => preset.name === name);
   if (own === undefined) return [];
@@ -73,7 +76,7 @@ export function systemsLike(name: string | null): readonly string[] {
   return presets.filter((preset) => preset !== own && isAlike(preset)).map((preset) => preset.name);
 }
 
-/** True where every word that somebody typed begins a word of what is known of a system: "post sync", "valkey". */
+/** True if every typed word is a prefix of a word in `texts`, as in "post sync". */
 export function isMeant(typed: string, ...texts: readonly string[]): boolean {
   const words = texts
     .join(" ")
