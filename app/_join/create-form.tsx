@@ -6,7 +6,7 @@ import { TextField } from "../_kit/field";
 import { PresetField, PresetWords } from "../_presets/preset-field";
 import { useCreateLab } from "./start-lesson";
 
-/** Making a lab: what it replicates like, how many data centres, and go. */
+/** Form that creates a lab without a lesson from a preset and a number of sites. */
 export function CreateForm() {
   const [title, setTitle] = useState("");
   const [preset, setPreset] = useState(defaultPreset);

@@ -17,14 +17,14 @@ const links: readonly MapLink[] = [
   ...north.map((from) => ({ from, to: "london", look: "copies" }) as const),
   ...south.map((from) => ({ from, to: "mumbai", look: "copies" }) as const),
 ];
-/** Joining stands above the crack, teaching below it. */
+/** Reserves space for the join form above the rift and the lesson cards below it. */
 const sides: readonly MapSide[] = [
   { name: "North", cities: [...north, "london"], canWrite: true, keeps: { width: 29, height: 21.6 } },
   { name: "South", cities: [...south, "mumbai"], canWrite: true, keeps: { width: 200, height: 13 } },
 ];
 const room = { top: 4.5, right: 3, bottom: 14.5, left: 30.5 };
 
-/** What the lab is, before anybody has read a word: a world torn in two, and two cities that both lead. */
+/** The home page's illustration of split brain: a partitioned world with two primaries. */
 export function FrontMap() {
   return <WorldMap cities={cities} links={links} sides={sides} room={room} mark={0.8} />;
 }

@@ -4,7 +4,7 @@ import { useHydrated } from "../_kit/use-hydrated";
 import { findLab } from "../_lab/api";
 import { codeProblem, tidyCode } from "./join-url";
 
-/** Joining by code. Forgives lower case, spaces, and a whole address pasted instead. */
+/** Joins a lab by code. Accepts lower case, spaces or a pasted URL. */
 export function JoinForm() {
   // Uncontrolled, so that a code typed before hydration is kept.
   const input = useRef<HTMLInputElement>(null);
@@ -22,7 +22,7 @@ export function JoinForm() {
     setBusy(true);
     const found = await findLab(code);
     if (found.ok || found.error.code !== "LAB_NOT_FOUND") {
-      // A full page load: the seat's page must be able to end with its tab.
+      // A full page load ties the seat's lifetime to its document.
       if (found.ok) location.assign(`/lab/${code}`);
       else setProblem(found.error.message);
     } else {

@@ -1,12 +1,12 @@
 import { codeAlphabet } from "@/lib/protocol/ids";
 import { trimLink } from "../_kit/trim-link";
 
-/** Every page of a lab has its code here. */
+/** Captures the lab code from the URL of any lab page. */
 const pageOfLab = /\/(?:lab|screen|console|report|replay)\/([^/?#]+)/i;
 
 /**
- * What a person typed as a code: upper case, without spaces and dashes. The address of any page of the lab is accepted
- * too, that of the projector before all; another address holds none.
+ * Normalises a typed code to upper-case letters and digits. Also accepts the URL of any lab page, such as the
+ * projector's; other URLs give an empty string.
  */
 export function tidyCode(typed: string): string {
   const code = pageOfLab.exec(typed)?.[1] ?? (/[/:]/.test(typed) ? "" : typed);
@@ -16,7 +16,7 @@ export function tidyCode(typed: string): string {
     .slice(0, 12);
 }
 
-/** Why a typed code cannot be one; null when it can. */
+/** A user-facing validation error, or null if the code is well formed. */
 export function codeProblem(code: string): string | null {
   if (code === "") return "Enter the six characters shown on the projector.";
   const strange = [...code].find((character) => !codeAlphabet.includes(character));
@@ -26,12 +26,12 @@ export function codeProblem(code: string): string | null {
   return code.length === 6 ? null : `A code has six characters; this one has ${code.length}.`;
 }
 
-/** An address without its scheme, as people type it. */
+/** The URL without its scheme and trailing slash. */
 export function spokenAddress(url: string): string {
   return url.replace(/^https?:\/\//, "").replace(/\/$/, "");
 }
 
-/** True where other machines cannot reach an address, because it means "this machine" everywhere. */
+/** True for loopback or unparsable URLs, which other devices cannot reach. */
 export function isLoopback(url: string): boolean {
   try {
     return /^(localhost|127\.|\[::1\])/.test(new URL(url).hostname);
@@ -40,7 +40,7 @@ export function isLoopback(url: string): boolean {
   }
 }
 
-/** Reads an http(s) address from untrusted text and gives its origin; null for anything else. */
+/** The origin of an untrusted http(s) URL; null for anything else. */
 export function originOf(text: string | null): string | null {
   try {
     const url = new URL(text ?? "");

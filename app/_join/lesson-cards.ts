@@ -1,6 +1,6 @@
 import { bundledLessons } from "@/lib/lesson/bundled/all";
 
-/** What a teacher chooses from. Read on the server: a page is sent these words, not whole lessons. */
+/** Lesson summaries. Built on the server, so that pages do not download whole lessons. */
 export const lessonCards = bundledLessons.map(({ id, card, lesson }) => ({
   id,
   title: card.title,
@@ -10,7 +10,7 @@ export const lessonCards = bundledLessons.map(({ id, card, lesson }) => ({
 
 export type LessonCard = (typeof lessonCards)[number];
 
-/** The three that the front page offers. */
+/** The lessons on the home page. */
 export const firstCards = ["hands-on", "taster", "active-passive-or-active-active"].flatMap(
   (id) => lessonCards.find((card) => card.id === id) ?? [],
 );

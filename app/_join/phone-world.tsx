@@ -1,7 +1,7 @@
 import { geoNaturalEarth1 } from "d3-geo";
 import { landOutline } from "../_map/land";
 
-/** The sheet that is drawn: as wide as a phone, and so high that the land reaches up behind the words. */
+/** The SVG viewBox: as wide as a phone, and tall enough to extend behind the heading. */
 const [width, height] = [390, 300];
 const projection = geoNaturalEarth1()
   .center([24, 36])
@@ -13,13 +13,13 @@ const projection = geoNaturalEarth1()
   ]);
 const land = landOutline(projection);
 
-/** The crack from the left edge of a phone to its right one; the ground above it belongs to the northern half. */
+/** The rift's upper edge across the screen. The area above it is the northern side. */
 const edge =
   "M-30 214 3 215 12 201 23 205 37 200 44 209 117 211 136 238 153 229 195 238 209 222 235 215 246 202 254 206 268 202 276 210 306 213 315 227 324 222 337 227 345 218 402 216 430 200";
 
 /**
- * The same torn world where there is no room for cities: the land behind the words, and below them the crack. Drawn
- * on the server, so that no phone loads a map for it.
+ * The home page's illustration for phones: land and rift, without cities. Rendered on the server, so phones do not
+ * download the map.
  */
 export function PhoneWorld() {
   const north = `${edge}V${-height}H-30Z`;

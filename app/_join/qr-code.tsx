@@ -2,7 +2,10 @@ import { Fragment } from "react";
 import { encode } from "uqr";
 import { spokenAddress } from "./join-url";
 
-/** A QR code as one path: black on white in every theme, since cameras want it so, with modules of quiet around. */
+/**
+ * A QR code as one SVG path, black on white in every theme so that it scans reliably. `quiet` is the quiet zone, in
+ * modules.
+ */
 export function QrCode({
   text,
   className,
@@ -28,7 +31,7 @@ export function QrCode({
   );
 }
 
-/** An address to be typed: a line too short for it breaks at a slash, so that host and code stay whole. */
+/** A URL for students to type. It wraps at slashes, so the host and the code stay intact. */
 export function Address({ url, className }: { readonly url: string; readonly className: string }) {
   const [host, ...parts] = spokenAddress(url).split("/");
   return (

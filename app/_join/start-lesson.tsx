@@ -6,13 +6,13 @@ import { TextField } from "../_kit/field";
 import { useHydrated } from "../_kit/use-hydrated";
 import { createLab, type LabWish } from "../_lab/api";
 
-/** Starts a lesson: makes its lab and goes to the console. What it looks like is the page's to say. */
+/** Button that creates a lab for a lesson and opens its console. The caller styles it. */
 export function StartLesson({
   lesson,
   className,
   children,
 }: {
-  /** The name of a bundled one, or a whole one. */
+  /** A bundled lesson's id, or a complete lesson. */
   readonly lesson: string | Lesson;
   readonly className: string;
   readonly children: ReactNode;
@@ -46,12 +46,12 @@ export function StartLesson({
   );
 }
 
-/** Making a lab and going to its console; what keeps one from it is said below the button. */
+/** `create` opens the new lab's console, or sets `problem` to a user-facing error. */
 type CreatingLab = {
   readonly isBusy: boolean;
   readonly create: (wish: LabWish) => Promise<void>;
   readonly problem: string | null;
-  /** Where the server makes labs only for whoever knows its key: the field for that key. */
+  /** The server key input, present once the server has demanded a key. */
   readonly keyField: ReactNode;
 };
 
