@@ -16,7 +16,7 @@ const cut = {
   ],
 };
 
-test("a cut puts the cities of a side together, the loser's next to the clients, and a crack between", () => {
+test("a partition groups rows by side, with a rift between them and the losing side next to the clients", () => {
   const piece = { fromMs: 0, toMs: 4000, parted: [cut], speakers: ["edge", "coordinator"] };
   const layout = layoutOf(piece, [lagos, mumbai, tokyo], mumbai, sheet);
   expect(layout.rows.map(({ node }) => node)).toEqual(["coordinator", "lagos", "tokyo", "mumbai", "edge"]);
@@ -28,7 +28,7 @@ test("a cut puts the cities of a side together, the loser's next to the clients,
   expect(Math.max(...ys)).toBeLessThan(sheet.height - 30);
 });
 
-test("coordinator and clients have no line in a run in which they say nothing; every city has its ground", () => {
+test("a silent coordinator and edge get no row, and every site lies on a side's background", () => {
   const piece = { fromMs: 0, toMs: 4000, parted: [cut], speakers: [lagos] };
   const { rows, grounds } = layoutOf(piece, [lagos, mumbai, tokyo], mumbai, sheet);
   expect(rows.map(({ node }) => node)).toEqual(["lagos", "tokyo", "mumbai"]);
@@ -37,7 +37,7 @@ test("coordinator and clients have no line in a run in which they say nothing; e
   );
 });
 
-test("a message runs from line to line; a dropped one ends on its way, one under way is not drawn", () => {
+test("a delivered message joins two rows, a dropped one stops short, and one in flight is not drawn", () => {
   const layout = layoutOf({ fromMs: 0, toMs: 900, parted: [], speakers: [] }, [lagos, tokyo], null, sheet);
   const sent: WeighedStroke = {
     ...{ from: "lagos", to: "tokyo", msg: "append", sentMs: 0, weight: "other" },
@@ -49,7 +49,7 @@ test("a message runs from line to line; a dropped one ends on its way, one under
   expect(pathOf([{ ...sent, arrival: null }], layout)).toBe("");
 });
 
-test("the words of a loss name the city whose write it was, and who led without it", () => {
+test("a lost write's description names its origin and the new primary", () => {
   const loss: Loss = {
     ...{ op: "lagos.1:7", f: "increment", city: lagos, savedBy: mumbai, savedAtMs: 1, goneAtMs: 2, count: 1 },
     why: { kind: "not-copied", leader: mumbai, by: tokyo },

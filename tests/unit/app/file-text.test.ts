@@ -7,7 +7,7 @@ const utf16 = Buffer.from(`\ufeff${lesson.replaceAll("\n", "\r\n")}`, "utf16le")
 const read = (bytes: Uint8Array, longest = 1000) =>
   textIn(new Blob([new Uint8Array(bytes)]), longest, "too long");
 
-test("a page reads a chosen file as it is, packed, or from Notepad, and leaves one that is too long", async () => {
+test("reads plain, gzipped and UTF-16 files, and rejects oversized and zip files", async () => {
   for (const bytes of [Buffer.from(lesson), gzipSync(lesson), utf16, gzipSync(utf16)])
     expect(await read(bytes)).toEqual({ ok: true, value: lesson });
   const long = Buffer.alloc(100_000, "a");

@@ -30,20 +30,20 @@ const story: TraceEvent[] = [
   at(8_000, "coordinator", { kind: "detect", target: mumbai, state: "dead", evidence: "silent" }),
 ];
 
-test("a site's past is told by stretches without gaps, each until the next begins", () => {
+test("a site's history is a list of contiguous intervals", () => {
   expect(stretchesOf(story, site, 9_000)).toEqual([
     { state: "primary", fromMs: 100, toMs: 5_000 },
     { state: "dead", fromMs: 5_000, toMs: 9_000 },
   ]);
 });
 
-test("another site's events say nothing about this one", () => {
+test("other sites' events are ignored", () => {
   expect(stretchesOf(story.slice(1, 2), { ...site, status: "alive" }, 9_000)).toEqual([
     { state: "primary", fromMs: 0, toMs: 9_000 },
   ]);
 });
 
-test("a site whose beginnings are no longer told was there before it fell silent", () => {
+test("a site whose early events were trimmed is assumed to have been up until first suspected", () => {
   const detect = (atMs: number, state: "suspect" | "alive") =>
     at(atMs, "coordinator", { kind: "detect", target: mumbai, state, evidence: "" });
   const replica = { ...site, role: "replica", status: "alive" } as const;
@@ -70,7 +70,7 @@ test("an epoch begins with the first view that has it", () => {
   ]);
 });
 
-test("links were cut from the first cut until the last is mended; a heal ends all of it", () => {
+test("a partition lasts from the first cut until the last link is restored or all faults are healed", () => {
   const fault = (atMs: number, verb: string, fields: Extract<TraceBody, { kind: "fault" }>["fields"] = {}) =>
     at(atMs, "coordinator", { kind: "fault", verb, fields, cause: "planned" });
   const sites = ["mumbai", "pune", "delhi"] as SiteId[];

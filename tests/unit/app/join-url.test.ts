@@ -6,7 +6,7 @@ test("a code may be typed in lower case, or with spaces", () => {
   expect(tidyCode("k7q-4mx")).toBe("K7Q4MX");
 });
 
-test("the address of any page of the lab joins, and one without a code holds none", () => {
+test("extracts the code from the URL of any lab page, and from no other URL", () => {
   const at = "http://192.168.1.20:3000";
   for (const page of [
     "lab/k7q4mx#seat=abc",
@@ -20,7 +20,7 @@ test("the address of any page of the lab joins, and one without a code holds non
     expect(codeProblem(tidyCode(other))).toMatch(/six characters/);
 });
 
-test("what cannot be a code is told why", () => {
+test("explains why a code is malformed", () => {
   expect(codeProblem("K7Q4MX")).toBeNull();
   expect(codeProblem("")).toMatch(/six characters/);
   expect(codeProblem("K7Q4M")).toMatch(/this one has 5/);
@@ -34,7 +34,7 @@ test("only http and https addresses become a QR code", () => {
   expect(originOf(null)).toBeNull();
 });
 
-test("addresses that mean this machine everywhere are known as such", () => {
+test("recognises loopback addresses", () => {
   expect(isLoopback("http://localhost:3000")).toBe(true);
   expect(isLoopback("http://127.0.0.1")).toBe(true);
   expect(isLoopback("http://192.168.1.20")).toBe(false);

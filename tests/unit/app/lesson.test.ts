@@ -17,7 +17,7 @@ const named = (id: string) => {
 };
 const draftOf = (lesson: Lesson): Draft => ({ lesson, at: 0, problems: [], before: [], typing: null });
 
-/** Every act that one press in a menu leads to, and what a text or a number that is typed does. */
+/** The acts that a control can produce: every option and action, the longest text, and both ends of a range. */
 function actsAfter(control: Control): readonly Act[] {
   switch (control.kind) {
     case "one":
@@ -33,32 +33,29 @@ function actsAfter(control: Control): readonly Act[] {
   }
 }
 
-test.each(bundledLessons.map(({ id }) => id))(
-  "%s: whatever is chosen, moved or taken out, it is a lesson that a class can begin",
-  (id) => {
-    const lesson = named(id);
-    const changes = lesson.acts.flatMap((act, at): LessonChange[][] => [
-      ...sentencesOf(act, [])
-        .flat()
-        .flatMap((part) => (typeof part === "string" ? [] : part.controls.flatMap(actsAfter)))
-        .map((next): LessonChange[] => [
-          { do: "look", at },
-          { do: "act", act: next },
-        ]),
-      [{ do: "add", act }],
-      ...(lesson.acts.length > 1
-        ? [[{ do: "remove", at } as const], [{ do: "move", from: at, to: 0 } as const]]
-        : []),
-    ]);
-    for (const change of changes) {
-      const next = change.reduce(changedDraft, draftOf(lesson)).lesson;
-      const read = lessonOf(next);
-      expect(read.ok ? null : [change.at(-1), read.error]).toBeNull();
-    }
-  },
-);
+test.each(bundledLessons.map(({ id }) => id))("%s: the lesson stays valid after any single edit", (id) => {
+  const lesson = named(id);
+  const changes = lesson.acts.flatMap((act, at): LessonChange[][] => [
+    ...sentencesOf(act, [])
+      .flat()
+      .flatMap((part) => (typeof part === "string" ? [] : part.controls.flatMap(actsAfter)))
+      .map((next): LessonChange[] => [
+        { do: "look", at },
+        { do: "act", act: next },
+      ]),
+    [{ do: "add", act }],
+    ...(lesson.acts.length > 1
+      ? [[{ do: "remove", at } as const], [{ do: "move", from: at, to: 0 } as const]]
+      : []),
+  ]);
+  for (const change of changes) {
+    const next = change.reduce(changedDraft, draftOf(lesson)).lesson;
+    const read = lessonOf(next);
+    expect(read.ok ? null : [change.at(-1), read.error]).toBeNull();
+  }
+});
 
-test("what is undone is the same lesson again; its minutes go with its acts", () => {
+test("removing an act shortens the lesson, and undo restores it", () => {
   const lesson = named("taster");
   const without = changedDraft(draftOf(lesson), { do: "remove", at: 0 });
   expect(without.lesson.acts.map(({ id }) => id)).toEqual(["room-splits"]);
@@ -66,12 +63,12 @@ test("what is undone is the same lesson again; its minutes go with its acts", ()
   expect(changedDraft(without, { do: "undo" }).lesson).toEqual(lesson);
 });
 
-test("the place of a mistake is told in words", () => {
+test("error paths are described in readable form", () => {
   expect(placeWords({ path: "$.acts[2].predict.answers" })).toBe("Act 3, prediction, answers");
   expect(placeWords({ path: "$.minutes" })).toBe("duration");
 });
 
-test("words that are typed letter by letter are undone at once", () => {
+test("consecutive keystrokes form one undo step", () => {
   const lesson = named("taster");
   const [act] = lesson.acts;
   if (act === undefined) throw new Error("no act");
@@ -85,7 +82,7 @@ test("words that are typed letter by letter are undone at once", () => {
   expect(changedDraft(typed, { do: "undo" }).lesson).toEqual(lesson);
 });
 
-test("why an answer is wrong can be typed, and is forgotten where another system answers", () => {
+test("a wrong answer's explanation can be edited, and is dropped when the system changes", () => {
   const [act] = named("taster").acts;
   if (act === undefined) throw new Error("no act");
   const why = sentencesOf(act, [])
@@ -101,7 +98,7 @@ test("why an answer is wrong can be typed, and is forgotten where another system
   expect(changed(typed, { cluster: { preset: "etcd-raft" } }).predict).toEqual(question);
 });
 
-/** Some runs of an act, as the editor has bots play it. */
+/** Simulates an act with bots, as the editor does. */
 function runsOf(act: Act) {
   return Array.from({ length: 8 }, (_, seed) => {
     const tried = tryAct({ name: "Tea", minutes: 8, acts: [act] }, 0, { seed, students: botsFor(act) });
@@ -112,7 +109,7 @@ function runsOf(act: Act) {
 const losing = (runs: ReturnType<typeof runsOf>) =>
   runs.filter(({ measures }) => (measures.lostShare ?? 0) > 0).length;
 
-test("a leader that merely dies loses few votes or none: the editor says so, and its cure makes every run lose some", () => {
+test("a plain primary crash rarely loses writes; with the editor's suggested partition every run does", () => {
   const dies = changed(newAct, { break: newAct.break.filter(({ do: verb }) => verb === "crash") });
   const runs = runsOf(dies);
   expect(losing(runs)).toBeLessThan(runs.length / 2);

@@ -23,7 +23,7 @@ async function opened(link: string) {
   return { ...place.value, figures };
 }
 
-test("a link opens the same run at the same moment; where it came out otherwise, that is said with both figures", async () => {
+test("a link reproduces the run at the same time, and differing metrics are reported", async () => {
   const { figures } = await opened(await linkOf({ scenario, atMs: 11_000 }));
   const again = await opened(await linkOf({ scenario, atMs: 11_000, seen: seenIn(figures) }));
   expect(again.scenario).toEqual(scenario);
@@ -35,7 +35,7 @@ test("a link opens the same run at the same moment; where it came out otherwise,
   expect(other).toContain(`and ${again.seen.lost} lost`);
 });
 
-test("a link from the first version still opens; a cut one and a newer one say what is wrong", async () => {
+test("a version 1 link still opens; truncated and newer links give an error", async () => {
   const first =
     "1TY9BbsMwDAT_sme2UNBDU_2h6AMCHwSJTgXbkkHSSQ1Dfy_sBGjvnJ3hBo1cguQKv6GEieHxNSYQlDnBvxPSIsFyLZ8K_-GcI2g2VvgLegll6BcxEMZwrQqC1WGt6AhxXNRY9uFZWNngMVe1q7C-BF1LRCMUtnuVYb9KPIZ1t5xdI5iEvs8R_rJBWTXXAv-wvJ7wiICH1MUYBL6xHPDbXjjln30xlyg8cTH4UyMMvB7ZN3StI1ieeMyFD0WwJ-wIqcIjStDvP8__V1PWAR4Dz4bWNXrCZ-dc-wU";
   const { scenario: old, atMs, seen, figures } = await opened(first);
@@ -45,7 +45,7 @@ test("a link from the first version still opens; a cut one and a newer one say w
   expect(await placeIn("9abc")).toMatchObject({ ok: false, error: expect.stringContaining("newer version") });
 });
 
-test("a story that the first version shared before its last action ends after it, and has it still to come", async () => {
+test("a link shared before its last action is extended so that the action still runs", async () => {
   const early = await opened(await linkOf({ scenario: { ...scenario, durationMs: 4000 }, atMs: 4000 }));
   expect(early).toMatchObject({ atMs: 4000, scenario: { durationMs: 5000 } });
   const run = createSoloRun(early.scenario, early.atMs);

@@ -14,7 +14,7 @@ const acts = aReport.acts.filter(isPlayed);
 const north = { name: "North", sites: [], canSave: true };
 const south = { name: "South", sites: [], canSave: false };
 
-test("each act is told by what it lost, else by what it cost", () => {
+test("each act is summarised by its lost writes, or otherwise by its cost", () => {
   expect(acts.map((act) => happened(act, String))).toEqual([
     "Down for 21 s, until it was repaired.",
     "3 saved votes were lost.",
@@ -45,7 +45,7 @@ test("each act is told by what it lost, else by what it cost", () => {
   expect(mostExpected([2, 5], ["a", "b"])).toBe("b");
 });
 
-test("a textbook's claim stands beside what this class measured, and is left out where nothing was", () => {
+test("textbook claims are paired with the class's measurements, and omitted without any", () => {
   expect(measuredClaims(acts).map(({ measured }) => measured)).toEqual([
     "Yes. Everybody waited 21 s for it.",
     "4.2 s, with timers ten times shorter.",
@@ -70,7 +70,7 @@ test("a textbook's claim stands beside what this class measured, and is left out
   );
 });
 
-test("the table for a spreadsheet quotes what it must, and no title runs as a formula", () => {
+test("the CSV export quotes fields and neutralises formulas", () => {
   const [first] = aReport.acts;
   if (first === undefined) throw new Error("no act");
   const csv = csvOf({ ...aReport, acts: [{ ...first, title: '=HYPERLINK("x")', system: "a, b" }] });
@@ -78,7 +78,7 @@ test("the table for a spreadsheet quotes what it must, and no title runs as a fo
   expect(csv).toContain("Tokyo,student,");
 });
 
-test("the names of acts are spoken in the lesson’s language, within our sentences, too", () => {
+test("act titles inside English sentences are tagged with the lesson’s language", () => {
   const sheet = createElement(ReportSheet, {
     ...{ report: aReport, mine: site("tokyo"), onMine: () => undefined, actions: null },
   });
@@ -87,7 +87,7 @@ test("the names of acts are spoken in the lesson’s language, within our senten
   expect(died.replace(/^[^<]*(<!-- -->[^<]*)*/, "")).toMatch(/^<bdi lang="hi">“/);
 });
 
-test("a student is told of their own votes, and of the city's customers only where the class watched", () => {
+test("a student's votes are reported separately from background traffic, unless the class only watched", () => {
   const deeds = [{ act: "leader-dies", saved: 10, lost: 3, own: { saved: 4, lost: 1 } }];
   const told = (does: Played["does"]) => {
     const cities = aReport.cities.map((city) => ({ ...city, deeds }));

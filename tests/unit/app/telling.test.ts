@@ -5,7 +5,7 @@ import { scenarioNamed } from "@/lib/scenario/bundled/all";
 import { cities } from "@/lib/scenario/cities";
 import { createSoloRun } from "@/lib/tools/solo/solo";
 
-/** The sentences of a bundled scenario, as `/solo` shows them one after the other. */
+/** A bundled scenario's narration, as shown in `/solo`. */
 function told(id: string): readonly string[] {
   const place = readPlace(scenarioNamed(id)?.scenario, 0);
   if (!place.ok) throw new Error(`${id}: ${place.error}`);
@@ -15,7 +15,7 @@ function told(id: string): readonly string[] {
   return tellingOf(scenario, run.stops(), run.report(), cityOf).map(({ text }) => text);
 }
 
-test("a story is told by what was done, what people did, and what became of it, each at its moment", () => {
+test("narrates faults, client operations and outcomes in time order", () => {
   expect(told("a1-acknowledged-write-lost")).toEqual([
     "Mumbai isolated.",
     "Alice writes x = A in Mumbai: acknowledged.",
@@ -28,7 +28,7 @@ test("a story is told by what was done, what people did, and what became of it, 
   ]);
 });
 
-test("of all promises that break in a story, the one it is about is named, and its end is told where it was seen", () => {
+test("names the violated guarantee that the scenario is about, and reports the final state", () => {
   expect(told("a5-back-in-time").at(-1)).toBe(
     "Guarantee violated: Monotonic reads (reads never go back in time).",
   );

@@ -6,7 +6,7 @@ const emoji = ["🙂", "🙃", "👍", "👍🏽", "👩‍💻", "👩", "🇮�
 const text = fc.string({ unit: fc.constantFrom("a", "b", "\n", "é", ...emoji), maxLength: 30 });
 
 const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" });
-/** True when neither place lies within what people see as one character. */
+/** True if every offset is on a grapheme boundary. */
 function areBetween(value: string, ...places: readonly number[]): boolean {
   const between = new Set([...segmenter.segment(value)].map(({ index }) => index)).add(value.length);
   return places.every((place) => between.has(place));
@@ -22,7 +22,7 @@ test("the edit between two texts turns the one into the other", () => {
   );
 });
 
-test("an edit never splits an emoji, neither what it takes nor what it puts", () => {
+test("an edit never splits an emoji in the removed or inserted text", () => {
   fc.assert(
     fc.property(text, text, (before, after) => {
       const edit = editBetween(before, after);

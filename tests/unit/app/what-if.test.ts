@@ -22,7 +22,7 @@ const told = (ask: string, rows: readonly WhatIfRow[]) => {
   });
 };
 
-test("a run is varied by its whole system, or by one answer of the workbench; its own stands first or is marked", () => {
+test("variants change the system or one setting, and the original is first or marked", () => {
   const [systems, ...answers] = changes;
   expect(systems?.variants.slice(0, 2).map(({ id }) => id)).toEqual(["postgres-async", "etcd-raft"]);
   const confirmed = answers.find(({ ask }) => ask === "When is a write acknowledged?");
@@ -32,7 +32,7 @@ test("a run is varied by its whole system, or by one answer of the workbench; it
   ]);
 });
 
-test("rows are found by a name or a question; what is like one's own stands first, and its own is never hidden", () => {
+test("rows can be searched and grouped; similar systems come first, and the original is never hidden", () => {
   const rows = told(
     everySystem,
     ["yjs", "etcd-raft", "redis-cluster", "postgres-async", "kafka"].map((name) => row(name, 0, 0)),
@@ -57,7 +57,7 @@ test("rows are found by a name or a question; what is like one's own stands firs
   expect(shown("no such system", byLoss)).toEqual([[null, "postgres-async"]]);
 });
 
-test("a run that merges by a function has a row of its own beside the systems", () => {
+test("a run with a custom merge function gets its own row", () => {
   const code = "function merge(a, b) { return b; }";
   const app: ClusterPatch["app"] = { rules: [{ key: "cart", rule: "code", code }] };
   const cluster: ClusterPatch = { mode: "active-active", merge: "app", app };
@@ -72,7 +72,7 @@ test("a run that merges by a function has a row of its own beside the systems", 
   }
 });
 
-test("the headline names what mine cost and who would have lost less, and never claims it of who would not", () => {
+test("the headline gives the run's cost, and names another system only if it loses less", () => {
   const nameOf = (site: string) => site.toUpperCase();
   const headline = (rows: readonly WhatIfRow[], whose: "mine" | "class") =>
     headlineOf(told(everySystem, rows), true, whose, nameOf);

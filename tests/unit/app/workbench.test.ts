@@ -38,7 +38,7 @@ function patchesOf(phrase: Phrase): readonly ClusterPatch[] {
   }
 }
 
-test("every axis of a cluster is a choice in some sentence", () => {
+test("every cluster setting is editable in some sentence", () => {
   const clusters = [
     ...presets.flatMap(({ name }) => {
       const cluster = resolveCluster({ preset: name });
@@ -59,7 +59,7 @@ test("every axis of a cluster is a choice in some sentence", () => {
   expect(axes.filter((axis) => axis !== "mode" && !reached.has(axis))).toEqual([]);
 });
 
-test("each system reads as whole sentences, whose every answer is a cluster or says why it cannot be", () => {
+test("every preset renders as full sentences, and each option gives a valid cluster or a reason", () => {
   for (const { name, title } of presets) {
     const cluster = resolveCluster({ preset: name });
     if (!cluster.ok) throw new Error(name);
@@ -77,7 +77,7 @@ test("each system reads as whole sentences, whose every answer is a cluster or s
   }
 });
 
-test("an answer that was given is the one that stands in the sentence", () => {
+test("the selected option appears in the sentence", () => {
   const start = plainOf["active-passive"];
   const ack = phrasesOf(start)[0];
   if (ack?.kind !== "one") throw new Error("the first sentence is about writes");
@@ -89,7 +89,7 @@ test("an answer that was given is the one that stands in the sentence", () => {
   }
 });
 
-test("that last write wins loses votes with nothing broken stands among what it promises", () => {
+test("the durability guarantee matches the system, including conflict losses under last-write-wins", () => {
   const first = (preset: string) => {
     const cluster = resolveCluster({ preset });
     return cluster.ok ? promisesOf(cluster.value)[0] : null;
@@ -99,12 +99,12 @@ test("that last write wins loses votes with nothing broken stands among what it 
     isKept: false,
   });
   expect(first("postgres-async")?.text).toBe("Acknowledged writes can be lost");
-  // One disk has it until it is sent on; a majority has what etcd confirms.
+  // Yjs acknowledges a write on one disk; etcd waits for a majority.
   expect(first("yjs")).toEqual({ text: "Writes survive if their city does", isKept: true });
   expect(first("etcd-raft")?.text).toBe("Acknowledged writes survive");
 });
 
-test("where a function merges, the workbench says that delivery is causal and offers no other", () => {
+test("a merge function forces causal delivery", () => {
   const rules = [{ key: "*", rule: "code", code: "function merge(a) { return a; }" }] as const;
   const said = (merge: Cluster["merge"]) => {
     const cluster = { ...plainOf["active-active"], merge, app: { rules: [...rules] } };

@@ -9,7 +9,7 @@ const cities: Readonly<Record<string, string>> = {
 };
 const nameOf = (id: string) => cities[id] ?? id;
 
-test("writes and sites in a sentence of the engine get the names that people know", () => {
+test("write and site ids in engine messages are replaced with display names", () => {
   expect(inWords("virginia.1:7 at Virginia was written without knowing of it.", nameOf)).toBe(
     "Virginia's write 7 was written without knowing of it.",
   );
@@ -25,7 +25,7 @@ test("writes and sites in a sentence of the engine get the names that people kno
   expect(inWords("edge-3:12", nameOf)).toBe("Client 3's write 12");
 });
 
-test("what only looks like a write stays: a key, a position, a session that nobody knows", () => {
+test("keys, positions and unknown sessions that resemble write ids are unchanged", () => {
   for (const text of [
     'The key "mumbai.1:7" holds 2 values.',
     "log ends at 1:22",

@@ -6,7 +6,7 @@ import { reportStates } from "../../pictures/report-states";
 import { screenStates } from "../../pictures/screen-states";
 import { seatStates } from "../../pictures/seat-states";
 
-/** What somebody reads on a page in that state, once all of it has come. */
+/** The text of the named page state, once lazy components have loaded. */
 async function textOf(name: string): Promise<string> {
   const state = [...seatStates, ...screenStates, ...reportStates].find((each) => each.name === name);
   if (state === undefined) throw new Error(name);
@@ -17,14 +17,14 @@ async function textOf(name: string): Promise<string> {
 
 const why = "The last votes were on the leader’s disk only.";
 
-test("with the result a phone says why the answer that was chosen there is wrong, and nothing of it before", async () => {
+test("a seat explains the student's wrong answer only once the result is shown", async () => {
   expect(await textOf("seat-was-wrong")).toContain(`You predicted “Yes, all of them”. ${why}`);
   expect(await textOf("seat-was-wrong-and-leads")).toContain(why);
   expect(await textOf("seat-was-right")).toContain("You were right.");
   expect(await textOf("seat-predict")).not.toMatch(/You predicted|You were right/);
 });
 
-test("the wall says it of the wrong answer that most have given, and the report of each", async () => {
+test("the projector explains the most popular wrong answer, and the report explains each", async () => {
   const wall = await textOf("screen-failover-result");
   expect(wall).toContain(`“Yes, all of them”? ${why}`);
   expect(wall).not.toContain("What was copied before");
@@ -32,13 +32,13 @@ test("the wall says it of the wrong answer that most have given, and the report 
   expect(await textOf("report")).toContain("“something else”? The other cities go on without it.");
 });
 
-test("where a later total replaced another, receipt and report say what would have kept every vote", async () => {
+test("when one total overwrites another, the receipt and report explain how to keep every vote", async () => {
   expect(await textOf("seat-lost-to-the-other-side")).toContain("each vote in its own row");
   expect(await textOf("seat-lost-with-the-leader")).not.toContain("its own row");
   expect((await textOf("report")).match(/each vote in its own row/g)).toHaveLength(1);
 });
 
-test("where nobody has answered, the wall gives the answer and counts nobody", async () => {
+test("with no predictions, the projector shows the answer without a count", async () => {
   const wall = await textOf("screen-failover-unanswered");
   expect(wall).toContain("The answerNo, a few are lost");
   expect(wall).not.toContain("were right");

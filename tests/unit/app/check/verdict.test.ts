@@ -4,7 +4,7 @@ import type { DeviceFound, PathFound } from "../../../../lib/protocol/lab/room-c
 
 const ids = ["laptop00", "phone001", "phone002"] as const;
 
-/** A laptop and two phones that all found the same of each other. */
+/** A laptop and two phones with the same measurements on every path. */
 function room(path: Omit<PathFound, "to">, more: Partial<DeviceFound> = {}) {
   return {
     devices: ids.map((id, i) => ({
@@ -20,10 +20,10 @@ function room(path: Omit<PathFound, "to">, more: Partial<DeviceFound> = {}) {
   };
 }
 
-/** As it is read: without the marks that keep a word on one line. */
+/** Strips word joiners. */
 const read = (headline: string) => headline.replaceAll("\u2060", "");
 
-test("the room check says first whether the network will do, and then what to do", () => {
+test("the room check gives a verdict on the network and a next step", () => {
   const blocked = verdictOf(room({ direct: "blocked", directMs: null, labMs: 24 }));
   expect([read(blocked.headline), blocked.todo]).toEqual(["This Wi-Fi will do.", "You are ready to teach."]);
   expect(blocked.rows.map(({ name, value }) => `${name}: ${value}`)).toEqual([
@@ -42,7 +42,7 @@ test("the room check says first whether the network will do, and then what to do
   );
 });
 
-test("a device that is alone is asked for two phones, and compared with the lab's clock", () => {
+test("a lone device is reported as alone, and its clock is compared with the server's", () => {
   const alone = verdictOf({
     devices: [{ id: "laptop00", found: { kind: "laptop", socket: "websocket", clockMs: 4_000, paths: [] } }],
   });
@@ -50,7 +50,7 @@ test("a device that is alone is asked for two phones, and compared with the lab'
   expect(alone.rows.at(-1)).toEqual({ look: "refused", name: "Clock skew", value: "4 s" });
 });
 
-test("a laptop that reaches one phone knows nothing yet of what lies between two phones", () => {
+test("a laptop and one phone are not enough to test phone-to-phone connections", () => {
   const { devices } = room({ direct: "open", directMs: 3, labMs: 9 });
   const two = verdictOf({ devices: devices.slice(0, 2) });
   expect([two.headline, two.phonesToCome]).toEqual(["One more phone.", 1]);

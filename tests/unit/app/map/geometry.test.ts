@@ -12,7 +12,7 @@ import { cities } from "@/lib/scenario/cities";
 const wall = { width: 1920, height: 1080 };
 const frame = { left: 96, top: 200, right: 1824, bottom: 980 };
 
-/** Marks on a map; `sideOf` says who is on which side of a cut network. */
+/** Places the cities' markers. `sideOf` assigns each to a side of the partition. */
 function marksOf(
   places: readonly MappedCity[],
   { box = wall, within = frame, r = 20, sideOf = (_: MappedCity): number => 0 } = {},
@@ -23,13 +23,13 @@ function marksOf(
 
 const someCities = (minLength: number, maxLength: number) =>
   fc.uniqueArray(fc.constantFrom(...cities), { minLength, maxLength });
-/** A drawing of any shape between a phone held upright and a wide wall. */
+/** Any viewport from a portrait phone to a projector. */
 const anyBox = fc.record({
   width: fc.integer({ min: 360, max: 1920 }),
   height: fc.integer({ min: 320, max: 1080 }),
 });
 
-test("whichever 40 cities a class has, no name touches another name or a mark, whatever the crop", () => {
+test("labels of any 40 cities overlap neither each other nor a marker, in any viewport", () => {
   fc.assert(
     fc.property(someCities(40, 40), anyBox, (chosen, box) => {
       const within = { left: 16, top: 16, right: box.width - 16, bottom: box.height - 16 };
@@ -51,7 +51,7 @@ test("whichever 40 cities a class has, no name touches another name or a mark, w
   );
 });
 
-test("a class of fourteen spread over the world keeps its names at full size on a wall", () => {
+test("fourteen cities around the world keep full-size labels on the projector", () => {
   const ids =
     "montreal london helsinki istanbul almaty beijing tokyo lima sao-paulo lagos nairobi mumbai singapore sydney";
   const chosen = cities.filter(({ id }) => ids.split(" ").includes(id));
@@ -65,7 +65,7 @@ test("a class of fourteen spread over the world keeps its names at full size on 
   expect(names.filter(({ isFar }) => isFar)).toEqual([]);
 });
 
-test("a name with one place beside its mark gets it, though its neighbour chooses first and would like it too", () => {
+test("a label with only one possible position gets it, even if a neighbour placed earlier prefers it", () => {
   const strip = { left: 0, top: 0, right: 400, bottom: 30 };
   const spots = [
     { id: "a", x: 280, y: 15, r: 10 },
@@ -93,7 +93,7 @@ test("Tokyo and Oregon are neighbours across the Pacific", () => {
   expect(Math.abs(middleLongitude([-77, 8.7]))).toBeLessThan(50);
 });
 
-test("in a class all around the world, what lies west is drawn on the left, Honolulu too", () => {
+test("a worldwide class is drawn west to east, including Honolulu", () => {
   const named = "honolulu oregon lima lagos frankfurt mumbai tokyo sydney".split(" ");
   for (const places of [cities, cities.filter(({ id }) => named.includes(id))]) {
     const projection = projectionFor(places, frame, wall);
@@ -110,7 +110,7 @@ const bodyOf = ({ x, y, r }: CitySpot, side: number): Body => ({
   side,
 });
 
-test("the crack runs between the cities of both sides, wherever a room is cut in two by latitude", () => {
+test("the rift separates the two sides of any partition by latitude", () => {
   fc.assert(
     fc.property(someCities(4, 24), fc.integer({ min: 25, max: 75 }), (chosen, share) => {
       const byLatitude = [...chosen].sort((a, b) => b.lat - a.lat);
@@ -130,7 +130,7 @@ test("the crack runs between the cities of both sides, wherever a room is cut in
   );
 });
 
-test("a third side gets a second crack below the first, and each city lies between its own two", () => {
+test("three sides get two rifts, and each city lies in its side's band", () => {
   const ids = ["london", "helsinki", "montreal", "mumbai", "dakar", "sydney", "lima"];
   const chosen = cities.filter(({ id }) => ids.includes(id));
   const sideOf = ({ id }: { readonly id: string }) => (ids.indexOf(id) < 3 ? 0 : ids.indexOf(id) < 5 ? 1 : 2);
@@ -142,7 +142,7 @@ test("a third side gets a second crack below the first, and each city lies betwe
   }
 });
 
-/** A class whose first city is cut off from the others, on a wall. */
+/** The projector layout with the first city partitioned from the rest. */
 function cutOff(ids: string) {
   const [first = "", ...others] = ids.split(" ");
   const chosen = cities.filter(({ id }) => ids.split(" ").includes(id));
@@ -166,7 +166,7 @@ test.each([
   "mumbai frankfurt lagos cape-town jakarta sydney tokyo honolulu oregon virginia lima",
   "helsinki london frankfurt paris istanbul mumbai lagos tokyo sydney lima virginia",
   "sydney helsinki london mumbai pune delhi singapore tokyo lima virginia",
-])("a leader that is cut off alone is an island, and the others keep their names beside them: %s", (ids) => {
+])("an isolated primary is drawn as an island, and labels stay beside their markers: %s", (ids) => {
   const { parts, names, spots } = cutOff(ids);
   const island = parts.at(-1)?.island;
   const [left, right] = [Math.min, Math.max].map((end) => end(...(island?.edge ?? []).map(({ x }) => x)));
@@ -181,7 +181,10 @@ test.each([
     if (id !== island?.spot.id) expect(Math.hypot(x - middle.x, y - middle.y)).toBeGreaterThan(5.5 * 38);
 });
 
-/** The first three cities have sites, the others are customers of the nearest; the first is cut off with its own. */
+/**
+ * The first three cities are sites and the rest are clients of the nearest. The first site is partitioned off with
+ * its clients.
+ */
 function withCustomers(chosen: typeof cities): Facts {
   const sites = chosen.slice(0, 3);
   const far = (a: MappedCity, b: MappedCity) => geoDistance([a.lon, a.lat], [b.lon, b.lat]);
@@ -208,7 +211,7 @@ function withCustomers(chosen: typeof cities): Facts {
   };
 }
 
-/** The cities that are drawn on the ground of another side. */
+/** The cities drawn in another side's area. */
 function astray(facts: Facts): readonly string[] {
   const { parts, spots } = layOut(facts, { ...wall, em: 38, mark: 0.52 });
   return parts.flatMap(({ side, over, under }) =>
@@ -219,7 +222,7 @@ function astray(facts: Facts): readonly string[] {
   );
 }
 
-test("Sydney is not covered by the side of Tokyo, which lies above it and belongs below", () => {
+test("Sydney stays on its side although Tokyo, to its north, belongs to the lower side", () => {
   const ids = "mumbai frankfurt sydney jakarta tokyo cape-town honolulu oregon virginia lima sao-paulo lagos";
   const chosen = ids.split(" ").flatMap((id) => cities.filter((city) => city.id === id));
   const facts = withCustomers(chosen);
@@ -227,12 +230,12 @@ test("Sydney is not covered by the side of Tokyo, which lies above it and belong
   expect(astray(facts)).toEqual([]);
 });
 
-test("in a class of twelve each customer lies on the side of its site, whichever three cities have sites", () => {
+test("in a class of twelve with three sites, each client is drawn on its site's side", () => {
   const classes = fc.sample(someCities(12, 12), { numRuns: 100, seed: 1 });
   expect(classes.flatMap((chosen) => astray(withCustomers(chosen)))).toEqual([]);
 });
 
-test("a line drawn through the room says which city falls where, drawn either way", () => {
+test("a drawn line splits the cities the same way in either direction", () => {
   const spots = [
     { id: "london", x: 500, y: 200, r: 10 },
     { id: "lagos", x: 500, y: 500, r: 10 },
@@ -255,7 +258,7 @@ test("a line drawn through the room says which city falls where, drawn either wa
   expect(sidesOfLine([{ x: 4, y: 4 }], spots, wall)).toEqual([["london", "lagos", "sydney"], []]);
 });
 
-test("a large mark at the edge stays whole in the frame, though it touches nobody", () => {
+test("a large marker at the edge stays inside the frame even without a collision", () => {
   const box = { width: 1000, height: 600 };
   const frame = { left: 20, right: 980, top: 60, bottom: 540 };
   const marks = [

@@ -24,7 +24,7 @@ const inAct = (more: Partial<PodPicture>, step?: Partial<NonNullable<LessonPictu
   aLab({ lesson: aLesson(1, step), pods: [aPod(three, more)] });
 const sides = [aSide("North", [london]), aSide("South", [mumbai, lagos])];
 
-test("a class meets in the lobby, is asked before the break, and sees the result when it is explained", () => {
+test("the scene follows the lesson from lobby to question, result and final comparison", () => {
   const question = { ask: "Is every vote still there?", answers: ["Yes", "No"], soon: null };
   expect(sceneOf(aLab({ lesson: aLesson(null) })).show).toBe("lobby");
   expect(sceneOf(inAct({}, { step: "predict", question })).show).toBe("question");
@@ -39,7 +39,7 @@ test("a class meets in the lobby, is asked before the break, and sees the result
   });
 });
 
-test("while a class writes its merge the wall shows the question, and what a function made of both halves after it ran", () => {
+test("shows the merge exercise while students write, and their function's result after it runs", () => {
   const task = { do: "merge", exercise: "cart", ask: "", key: "", by: "site" } as const;
   for (const step of ["predict", "explain"] as const)
     expect(sceneOf(inAct({}, { step, task })).show).toBe("merging");
@@ -59,7 +59,7 @@ test("the takeaway replaces an act's result, even in a merge exercise that has n
   expect(shown({ showsTakeaway: true, task }, null)).toBe("takeaway");
 });
 
-test("an outage takes the wall from a rift, stands still for 1.5 s when it ends, and gives it back", () => {
+test("an outage takes precedence over the rift until 1.5 s after it ends", () => {
   const during = { lastOkMs: 50_000, firstOkMs: null, failed: 4 };
   const cut = { sides, cutSinceMs: 49_000 };
   expect(sceneOf(inAct({ ...cut, outage: during })).show).toBe("outage");
@@ -71,7 +71,7 @@ test("an outage takes the wall from a rift, stands still for 1.5 s when it ends,
   expect(sceneOf(inAct({ outage: noTime, nowMs: 60_000 })).show).toBe("calm");
 });
 
-test("where one city held everything its customers are the picture of the outage", () => {
+test("a single server's outage is shown through its clients", () => {
   const outage = { lastOkMs: 50_000, firstOkMs: null, failed: 4 };
   const server = aSite(lagos, { role: "primary", status: "dead" });
   const cities = [aCity(lagos), aCity(london, { part: "customer", servedBy: lagos })];
@@ -79,38 +79,38 @@ test("where one city held everything its customers are the picture of the outage
   expect(sceneOf(lab).show).toBe("customers");
 });
 
-test("a lab without a lesson has the same screens; several pods stand side by side, free ones are not shown", () => {
+test("a lab without a lesson uses the same scenes, shows pods side by side and hides empty ones", () => {
   const free = aPod([aSite(mumbai, { status: "empty" })]);
   expect(sceneOf(aLab({ pods: [free] })).show).toBe("lobby");
   expect(sceneOf(aLab({ pods: [aPod(three), free] })).show).toBe("calm");
   expect(sceneOf(aLab({ pods: [aPod(three), aPod(three)] })).show).toBe("pods");
 });
 
-test("while nothing is broken the wall says who leads, and of one server that it has everything", () => {
+test("without faults, the headline names the primary or the single server", () => {
   expect(calmHeadline(aPod(three))).toBe("Mumbai is the primary.");
   expect(calmHeadline(aPod([aSite(lagos, { role: "primary" })], {}, "single"))).toBe(
     "Everything is in Lagos.",
   );
 });
 
-test("a leader whose line to its watcher is cut leads on, and the wall says both", () => {
+test("the headline reports a cut between the primary and the coordinator", () => {
   const faults = reduceFaults(noFaults, { do: "cut", from: mumbai, to: "coordinator", oneWay: false }, []);
   expect(calmHeadline(aPod(three, { faults }))).toBe("The coordinator cannot hear Mumbai.");
 });
 
-test("the wall tells of copies whose disks are slow, and not of the leader's own", () => {
+test("the headline reports slow disks on replicas, but not on the primary", () => {
   const slowed = (site: SiteId) =>
     calmHeadline(aPod(three, { faults: reduceFaults(noFaults, { do: "disk", site, delayMs: 1500 }, []) }));
   expect([slowed(london), slowed(mumbai)]).toEqual(["Mumbai’s replicas are slow.", "Mumbai is the primary."]);
 });
 
-test("a line of a result whose figure changes is the same line, and does not vanish to come in again", () => {
+test("a result line keeps its key when its number changes, so it does not animate in again", () => {
   const keysOf = (ms: number) =>
     InTurn({ lines: ["No stale reads.", `A write took ${ms} ms.`] }).map(({ key }) => key);
   expect(keysOf(28)).toEqual(keysOf(27));
 });
 
-test("the wall tells of a clock that is wrong, and of customers that they take no writes", () => {
+test("active-active headlines report writers, failed sites, latency and clock skew", () => {
   const writers = three.map((site) => ({ ...site, role: "primary" as const }));
   const pod = aPod(writers, {}, "dynamodb-global-tables");
   const everywhere = { ...pod, view: { ...pod.view, primary: null } };
@@ -138,7 +138,7 @@ test("the wall tells of a clock that is wrong, and of customers that they take n
   expect(calmHeadline({ ...everywhere, faults: behind })).toBe("London’s clock is 5 s slow.");
 });
 
-test("those who are gone decide nothing, however many they are", () => {
+test("failed sites never form a quorum, even as a majority", () => {
   const deciding = decidingOf(aResult({ gone: [mumbai, london] }), aPod(three, {}, "etcd-raft"));
   expect(deciding?.parts).toEqual([
     { name: "Running", count: 1, canDecide: false },
@@ -146,15 +146,15 @@ test("those who are gone decide nothing, however many they are", () => {
   ]);
 });
 
-test("every headline fits one line of the wall, and is as large as that allows", () => {
+test("a headline gets the largest font size that fits on one line", () => {
   expect(fitted(["Mumbai is the primary."], 8.5)).toBe("8.5rem");
   const long = Number.parseFloat(fitted(["North can write. South cannot."], 8.5));
   expect(long).toBeGreaterThan(7.8);
-  // Its width in Geist, as a browser measured it, in heights of a letter.
+  // The text's width in Geist, in em, as measured in a browser.
   expect(long * 13.35).toBeLessThan(108);
 });
 
-test("the headline of a rift says who says yes", () => {
+test("the partition headline says which sides accept writes", () => {
   const [north, south] = [aSide("North", [london]), aSide("South", [mumbai, lagos])];
   const silent = { canWrite: false, leaders: [] };
   expect(riftHeadline([north, south])).toBe("Two primaries. Both accept writes.");
@@ -171,7 +171,7 @@ test("the headline of a rift says who says yes", () => {
   ).toBe("Nobody can write.");
 });
 
-test("where a cut-off leader still serves everybody, the headline says what that is worth", () => {
+test("the headline warns when a partitioned primary accepts writes that it cannot replicate", () => {
   const leader = aSide("Frankfurt", [mumbai]);
   const served = { leaders: [], why: "No primary is reachable" };
   expect(riftHeadline([leader, aSide("The rest", [london, lagos], served)])).toBe(
@@ -183,7 +183,7 @@ test("where a cut-off leader still serves everybody, the headline says what that
   );
 });
 
-test("a side is told by what it saved, or by the number that keeps it from saving", () => {
+test("a side shows its acknowledged writes, or its replica count if it cannot write", () => {
   const pod = aPod([aSite(london), aSite(lagos)]);
   const why = "1 of the 2 replicas needed";
   expect(sideFigure(aSide("North", [london], { canWrite: false, why }), "vote", pod)).toEqual({
@@ -196,7 +196,7 @@ test("a side is told by what it saved, or by the number that keeps it from savin
   });
 });
 
-test("where a majority decides both sides are told by how much of it they have", () => {
+test("under consensus, each side shows its number of live voters", () => {
   const pod = aPod([aSite(london), aSite(mumbai), aSite(lagos, { status: "dead" })], {}, "etcd-raft");
   const unit = "of the 3 voters";
   const silent = { canWrite: false, why: "1 of the 3 voters" };
@@ -207,7 +207,7 @@ test("where a majority decides both sides are told by how much of it they have",
   });
 });
 
-test("what a failover cost is two true sentences", () => {
+test("the failover headline reports downtime and lost writes", () => {
   expect(failoverHeadline(aResult({ downMs: 4200, lostWrites: 3 }), "vote")).toEqual([
     "Down for 4.2 seconds.",
     "3 saved votes are gone.",
@@ -230,13 +230,13 @@ test("what a failover cost is two true sentences", () => {
   expect(secondsWords(125_000)).toBe("2:05 minutes");
 });
 
-test("the first sentence of a result answers what the class was asked", () => {
+test("a result's first sentence answers the prediction question", () => {
   const told = { unit: "vote", nameOf: () => "Lima", isQuorum: true };
   const after = (asks: ActPicture["asks"], result: Partial<ActResult>) =>
     resultHeadline({ id: "an-act", asks }, aResult(result), told);
   const reads = { staleReads: 18, reads: 240, writeP50Ms: 3 };
   expect(after("staleShare", reads)).toEqual(["18 of 240 reads were stale.", "A write took 3 ms."]);
-  // The number that was asked for, and not one from which it would have to be guessed.
+  // Reports the count that was asked about, not the median latency.
   const atOnce = (saved: number) =>
     after("answeredWithin1sShare", { reads: 240, writeP50Ms: 1003, atOnce: { asked: 40, saved } });
   expect(atOnce(0)).toEqual(["No vote was saved within a second.", "No stale reads."]);
@@ -244,7 +244,7 @@ test("the first sentence of a result answers what the class was asked", () => {
     "3 of 40 votes were saved within a second.",
     "Every vote was saved within a second.",
   ]);
-  // With one leader a save that takes long is no outage, unless somebody had to take over.
+  // With a primary, slow writes are also reported as latency rather than downtime.
   const led = (leaderChanges: number) =>
     resultHeadline(
       { id: "an-act", asks: "answeredWithin1sShare" },
@@ -269,7 +269,7 @@ test("the first sentence of a result answers what the class was asked", () => {
     "Clients waited 12.0 s.",
     "Failover took 3.1 s.",
   ]);
-  // Some acts ask for a thing and not for a number.
+  // Some acts have a headline of their own.
   const own = (id: string, result: Partial<ActResult>) =>
     resultHeadline({ id, asks: "lostShare" }, aResult(result), told);
   expect(own("the-tent-is-back", { lostWrites: 1 })).toEqual(["The tent is back.", "1 saved vote is gone."]);
@@ -277,7 +277,7 @@ test("the first sentence of a result answers what the class was asked", () => {
   expect(after("downMs", { downMs: 4200 })[0]).toBe("Down for 4.2 seconds.");
 });
 
-test("the headline over the systems is true of every row", () => {
+test("the comparison's headline holds for every row", () => {
   const rows = (...results: ActResult[]) =>
     aLesson(
       null,
@@ -288,7 +288,7 @@ test("the headline over the systems is true of every row", () => {
   expect(systemsHeadline(rows(slow, lossy))).toBe("Nothing is free.");
   expect(systemsHeadline(rows(slow, free, lossy))).toBe("One of them cost nothing.");
   expect(systemsHeadline(rows(free, free))).toBe("Nothing went wrong.");
-  // Nobody calls a save free that takes a second, nor a system in which half of the class could save nothing.
+  // One-second writes and an unavailable side both count as costs.
   const sides = [{ name: "South", sites: [], canSave: false }];
   expect(systemsHeadline(rows(aResult({ writeP50Ms: 1003 }), aResult({ sides })))).toBe("Nothing is free.");
 });

@@ -9,7 +9,7 @@ import { lab, pod, site, siteSeat } from "../../../pictures/seat-fixtures";
 const link = (to: string, rttMs: number | null, status: LinkInfo["status"] = "up") =>
   ({ to: site(to), rttMs, status, via: "direct", relayReason: null }) as const;
 
-test("on the dial length is latency, and no two names touch, whoever is there", () => {
+test("on the latency dial, distance grows with RTT and labels do not overlap", () => {
   const me = cities[16] ?? { lat: 0, lon: 0 };
   const peers = cities.slice(0, 30).map(({ id, city, lat, lon }, i) => ({
     ...{ lat, lon, name: city, leads: i === 29, link: link(id, 10 + i * 5, i === 7 ? "cut" : "up") },
@@ -33,7 +33,7 @@ test("on the dial length is latency, and no two names touch, whoever is there", 
   }
 });
 
-test("the tape shows the end of the log, the new reign and what is not here yet", () => {
+test("the log view shows the tail, the new epoch and missing entries", () => {
   const { engine } = siteSeat("nairobi", lab([pod("postgres-async", "mumbai")]));
   const tape = tapeOf(engine, 20);
   expect(tape.cells).toHaveLength(20);
@@ -43,7 +43,7 @@ test("the tape shows the end of the log, the new reign and what is not here yet"
   expect(tapeOf({ ...engine, position: { epoch: 0, lsn: 0 }, lagOps: 0, reigns: [] }, 20).cells).toEqual([]);
 });
 
-test("a student reads values as people say them", () => {
+test("values are formatted for students", () => {
   const nameOf = (id: string) => (id === "lima" ? "Lima" : id);
   const said = [23, "lima", ["Tent", "Rope"], [], [{ line: "Torches", by: "lima" }], { siblings: [14, 9] }];
   expect(said.map((value) => valueWords(value, nameOf))).toEqual([

@@ -9,7 +9,7 @@ const keys = {
   votes: page("No", "lima"),
 };
 
-test("where every city has a page of its own, a neighbour's line is shown once this city's copy has it", () => {
+test("with a page per city, another city's line appears once the local replica has it", () => {
   const quorum = siteSeat("tokyo", lab([pod("cassandra-one", null)]), { engine: { keys } });
   expect(linesOfOthers(quorum, "page-tokyo")).toEqual([{ text: "Hello", by: "lima", isLost: false }]);
   expect(linesOfOthers(quorum, "page")).toEqual([]);
@@ -17,12 +17,12 @@ test("where every city has a page of its own, a neighbour's line is shown once t
   const view = { ...copied.view, cluster: { ...copied.view.cluster, readFrom: "token" as const } };
   const withToken = siteSeat("tokyo", lab([{ ...copied, view }]), { engine: { keys } });
   expect(linesOfOthers(withToken, "page-tokyo")).toHaveLength(1);
-  // A copy that nobody may read says nothing about what is saved.
+  // A replica that does not serve reads must not be displayed.
   const asksTheLeader = siteSeat("tokyo", lab([pod("etcd-raft", "lima")]), { engine: { keys } });
   expect(linesOfOthers(asksTheLeader, "page-tokyo")).toEqual([]);
 });
 
-test("whoever looks for his line finds it last, and is told when his city does not show it yet", () => {
+test("a student's own lines come last, and are marked as pending if a read misses them", () => {
   const line = (text: string, by = "tokyo") =>
     ({ f: "add", key: "page", value: { line: text, by } }) as const;
   const shown = linesOf([line("Apples").value, line("Bread", "lima").value, line("Matches").value]);
@@ -31,11 +31,11 @@ test("whoever looks for his line finds it last, and is told when his city does n
   const texts = (isFresh: boolean) => withMineLast(shown, view, "page", isFresh).map(({ text }) => text);
   expect(texts(true)).toEqual(["Bread", "Matches", "Apples", "Torches"]);
   expect(withMineLast(shown, view, "page", true).at(-1)).toMatchObject({ text: "Torches", isAwaited: true });
-  // What was read before he wrote cannot have it.
+  // A read from before the write is not expected to contain it.
   expect(texts(false)).toEqual(["Bread", "Matches", "Apples"]);
 });
 
-test("a neighbour's new line is the newest on the page, wherever the alphabet puts it in the set", () => {
+test("lines are shown in arrival order, not the set's sort order", () => {
   const inOrder = createArrivalOrder();
   const shown = (...set: string[]) => inOrder(linesOf(set)).map(({ text }) => text);
   expect(shown("Matches", "Torches")).toEqual(["Matches", "Torches"]);

@@ -8,7 +8,7 @@ test.each([
   ["seat-predict-as-leader", "You are the primary."],
   ["seat-customer", "You are a client."],
   ["seat-learner", "you replicate from the five voting members. Your city’s total"],
-])("a phone speaks of its own city as its reader’s: %s", (name, words) => {
+])("a seat refers to its own city in the second person: %s", (name, words) => {
   const state = seatStates.find((each) => each.name === name);
   expect(renderToStaticMarkup(createElement(Fragment, null, state?.draw()))).toContain(words);
 });

@@ -36,7 +36,7 @@ const hearing = (picture: LabPicture) => ({
 const question = { ask: "Will it last?", answers: ["Yes", "No"], soon: null };
 const gone = lost(1, { kind: "not-copied", leader: site("mumbai"), by: site("london") });
 
-test("a loss waits until the network is whole and the break is over, and is shown once", () => {
+test("a lost write is shown once, after the partition heals and the break step ends", () => {
   const during = siteSeat("tokyo", torn, { act: act({ step: "see" }), lost: [gone] });
   expect(sceneOf(during, nothing)).toBe("task");
   const breaking = siteSeat("tokyo", whole, { act: act({ step: "break" }), lost: [gone] });
@@ -46,7 +46,7 @@ test("a loss waits until the network is whole and the break is over, and is show
   expect(sceneOf(after, new Set([gone.op]))).toBe("task");
 });
 
-test("what is urgent goes before what is interesting", () => {
+test("the most urgent scene takes precedence", () => {
   const asked = siteSeat("tokyo", whole, { act: act({ step: "predict", question }), lost: [gone] });
   expect(sceneOf(asked, nothing)).toBe("question");
   expect(sceneOf({ ...asked, state: "crashed" }, nothing)).toBe("down");
@@ -55,7 +55,7 @@ test("what is urgent goes before what is interesting", () => {
   expect(sceneOf(customerSeat("tokyo", whole, { act: act() }), nothing)).toBe("task");
 });
 
-test("a seat that both halves gave away has two owners, for each of them", () => {
+test("a seat booked on both sides of a partition is shown as double-booked", () => {
   const task = { ...vote, do: "book", key: "seat" } as const;
   const booked = op(1, { f: "cas", key: "seat-12", from: null, to: "lima" }, "mumbai");
   const value = { siblings: ["tokyo", "lima"] };
@@ -63,7 +63,7 @@ test("a seat that both halves gave away has two owners, for each of them", () =>
   const beside = siteSeat("lima", whole, { act: act({ task }), ops: [booked], engine: { keys } });
   expect(sceneOf(beside, nothing)).toBe("booked-twice");
   expect(sceneOf(beside, new Set(["12"]))).toBe("task");
-  // A customer holds no copy: it is told by the loss of its booking.
+  // A client has no replica, so it finds out from its lost write.
   const why = { kind: "other-side", by: site("tokyo"), side: "North", mineMs: 1, theirsMs: 2 } as const;
   const loser = customerSeat("lima", whole, {
     act: act({ task }),
@@ -73,19 +73,19 @@ test("a seat that both halves gave away has two owners, for each of them", () =>
   expect(sceneOf(loser, nothing)).toBe("booked-twice");
 });
 
-test("a copy that is cut off shows a place as free, until its city has asked for it in vain", () => {
+test("a partitioned replica shows a seat as free until a failed booking reveals its owner", () => {
   const tried = op(1, { f: "cas", key: "seat-12", from: null, to: "tokyo" }, "refused");
   const told = { ...tried, outcome: { ...tried.outcome, value: "lima" } } as typeof tried;
   expect(bookedBy(siteSeat("tokyo", torn, { ops: [tried], engine: { keys: {} } }), "seat-12")).toBeNull();
   expect(bookedBy(siteSeat("tokyo", torn, { ops: [told], engine: { keys: {} } }), "seat-12")).toBe("lima");
-  // What was sold across the cut is the student's own, for as long as it is not lost.
+  // A booking acknowledged across the partition is the student's unless it is lost.
   const sold = op(1, tried.op, "lima");
   const mine = (...losses: readonly LostWrite[]) =>
     bookedBy(siteSeat("tokyo", torn, { ops: [sold], lost: losses, engine: { keys: {} } }), "seat-12");
   expect([mine(), mine({ ...gone, op: sold.id as LostWrite["op"] })]).toEqual(["tokyo", null]);
 });
 
-test("a phone has the colour of what its city is", () => {
+test("the page's colour reflects the city's state", () => {
   const colour = (picture: Parameters<typeof standingOf>[0], city: string, leads = false) =>
     toneOf(standingOf(picture, site(city), leads));
   const [calm, cut] = [whole.pods[0] ?? null, torn.pods[0] ?? null];
@@ -93,23 +93,23 @@ test("a phone has the colour of what its city is", () => {
   expect(colour(calm, "mumbai", true)).toBe("leads");
   expect([colour(cut, "tokyo"), colour(cut, "sydney")]).toEqual(["ice", "sand"]);
   expect(colour(pod("postgres-async", null, { sides: sides({ canWrite: false }) }), "sydney")).toBe("dark");
-  // An outage is everybody's, also in a network that is cut.
+  // An outage takes precedence over the side's colour.
   const outage = { lastOkMs: 50_000, firstOkMs: null, failed: 4 };
   expect(colour(pod("postgres-async", null, { sides: sides(), outage }), "sydney")).toBe("dark");
   expect(standingOf(pod("postgres-async", "mumbai", { outage }), site("tokyo"), false)).toEqual({
     ...{ is: "dark", only: null, next: "mumbai", noMajority: null },
   });
-  // Nobody is told that somebody will take over where nobody can.
+  // Without a quorum, no failover is announced.
   const agreed = pod("etcd-raft", null, { outage });
   const sites = agreed.sites.map((each, i) => (i === 0 ? each : { ...each, status: "dead" as const }));
   expect(standingOf({ ...agreed, sites }, site("tokyo"), false)).toMatchObject({
     noMajority: expect.stringMatching(/^No quorum: 1 of the \d+ voters is left\.$/),
   });
-  // Where every city writes, nobody leads.
+  // Active-active mode has no primary.
   expect(colour(pod("dynamodb-global-tables", null), "tokyo", true)).toBe("plain");
 });
 
-test("a write in a cut network is told as saved on this side only", () => {
+test("a write during a partition is reported as not yet replicated to the other side", () => {
   const before = { ...op(1, aVote, "refused"), startedAt: 100 };
   const since = { ...op(2, aVote, "mumbai"), startedAt: 900 };
   const view = siteSeat("sydney", torn, { ops: [since, before] });
@@ -123,7 +123,7 @@ test("a write in a cut network is told as saved on this side only", () => {
     },
     { look: "saved", text: "Saved by Mumbai in 41 ms", more: "Not yet replicated to North" },
   ]);
-  // An application's customer may reach the leader that this city does not: it is the others who do not know.
+  // A routed client can reach a primary on the other side; then its own side lacks the write.
   const customer = siteSeat("tokyo", torn, { ops: [since] });
   const across = cutOf(standingOf(customer.podPicture, customer.site, false));
   expect(heardLines(customer, { ...hearing(torn), cut: across, cutSince: 500 })).toMatchObject([
@@ -131,7 +131,7 @@ test("a write in a cut network is told as saved on this side only", () => {
   ]);
 });
 
-test("a page remembers who led before, and how its network was torn, until the next act", () => {
+test("the previous primary and partition are remembered until the next act", () => {
   const at = (picture: LabPicture, id = "a") => siteSeat("tokyo", picture, { act: act({ id }) });
   const began = pastOf(null, at(whole));
   expect(began).toMatchObject({ before: null, sides: [] });
@@ -143,7 +143,7 @@ test("a page remembers who led before, and how its network was torn, until the n
   expect(pastOf(healed, at(whole, "b"))).toMatchObject({ before: null, sides: [] });
 });
 
-test("what became of a tap is told in the words of the task, and never in those of a database", () => {
+test("an operation's outcome is described in terms of the task", () => {
   const said = (task: Partial<ActTask>, ...line: Parameters<typeof op>) =>
     heardLines(siteSeat("tokyo", whole, { act: act({ task: { ...vote, ...task } }), ops: [op(...line)] }), {
       ...hearing(whole),
@@ -166,7 +166,7 @@ test("what became of a tap is told in the words of the task, and never in those 
   );
 });
 
-test("before an act's cities know each other nobody's vote is refused; with a leader the slowest holds up nobody", () => {
+test("votes wait while the cluster forms, but only until it has a primary", () => {
   const begun = act({ step: "break", isForming: true });
   const quiet = pod("postgres-async", null);
   const deaf = { ...quiet, sites: quiet.sites.map((each) => ({ ...each, role: "replica" as const })) };
@@ -174,28 +174,28 @@ test("before an act's cities know each other nobody's vote is refused; with a le
   expect(isTooEarly(early)).toBe(true);
   expect(heardLines(early, hearing(lab([deaf])))).toMatchObject([{ look: "waiting", text: "One moment" }]);
   expect(isTooEarly(customerSeat("tokyo", whole, { act: begun }))).toBe(false);
-  // Whoever came first would have the last seats before the others could begin.
+  // Bookings wait for everyone, or early students would take the last seats.
   const booking = act({ step: "break", isForming: true, task: { ...vote, do: "book" } });
   expect(isTooEarly(customerSeat("tokyo", whole, { act: booking }))).toBe(true);
-  // Whoever leads no longer is what the class came to see.
+  // Once the cluster has formed, a missing primary is part of the experiment.
   expect(isTooEarly(customerSeat("tokyo", lab([deaf]), { act: act({ step: "break" }) }))).toBe(false);
 });
 
-test("where one server has everything the other cities are marked as its customers, without a lesson too", () => {
+test("with a single server, other cities are marked as clients, even without a lesson", () => {
   const view = { ...viewOf("single", "mumbai"), members: [site("mumbai")] };
   const one = lab([pod("single", "mumbai", { view })]);
   expect(markOf(siteSeat("tokyo", one))).toBe("customer");
   expect(markOf(siteSeat("tokyo", whole))).toBe("replica");
 });
 
-test("a customer of one server hears who is gone, and that nobody takes over", () => {
+test("a single server's client sees which server is not responding", () => {
   const view = { ...viewOf("single", null), members: [site("mumbai")] };
   const one = lab([pod("single", null, { view })]);
   const refused = customerSeat("tokyo", one, { act: act(), ops: [op(1, aVote, "refused")] });
   expect(heardLines(refused, hearing(one))).toMatchObject([{ text: "Failed: Mumbai is not responding" }]);
 });
 
-test("a customer hears where the name still points, and that the city at the other end only copies", () => {
+test("a client's error explains a stale DNS record or a write sent to a replica", () => {
   const said = (refusal: Partial<Exclude<Outcome, { status: "ok" }>>) => {
     const line = op(1, aVote, "refused");
     if (line.outcome?.status !== "fail") throw new Error("not refused");
