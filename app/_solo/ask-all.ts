@@ -10,7 +10,7 @@ import type { Question, WhatIfAnswer } from "./what-if-worker";
 const workersMost = 6;
 const crowd = () => Math.min(workersMost, Math.max(1, navigator.hardwareConcurrency ?? 2));
 
-/** Idle Workers are kept: a new one needs half a second to load its program and have it compiled. */
+/** Idle Workers are reused, because a new one takes half a second to load and compile. */
 const idle: Worker[] = [];
 
 const hire = () =>
@@ -23,10 +23,10 @@ function ask(worker: Worker, question: Omit<Question, "id">): number {
   return asked;
 }
 
-/** One system for each mode of the engine. Code that was optimised for one alone is thrown away at the next. */
+/** One preset per engine mode. Code that the JIT optimised for a single mode would be deoptimised by the next. */
 const rehearsed = ["riak", "yjs", "etcd-raft", "redis-sentinel"];
 
-/** Starts two Workers ahead of time and has each run some seconds, so that the JavaScript engine has compiled them. */
+/** Starts two Workers early and runs short simulations to warm up the JIT. */
 export function wakeWorkers(): void {
   if (idle.length > 0) return;
   const woken = Array.from({ length: Math.min(2, crowd()) }, hire);
@@ -37,7 +37,10 @@ export function wakeWorkers(): void {
   idle.push(...woken);
 }
 
-/** Runs all of these, first those that are looked at first; `onRow` hears of each as it ends. Call the result to stop. */
+/**
+ * Simulates the variants in parallel, those marked `isFirst` first, and calls `onRow` as each ends. Returns a cancel
+ * function.
+ */
 export function askAll(
   variants: readonly Pick<Variant, "id" | "script" | "isFirst">[],
   onRow: (row: WhatIfRow) => void,
@@ -51,7 +54,7 @@ export function askAll(
   return askEach(others, onRow, onEnd, first);
 }
 
-/** Runs one scenario so many times, with other random numbers each time. */
+/** Simulates one scenario with `times` different seeds. Returns a cancel function. */
 export function askOften(scenario: Script, times: number, onRow: (row: WhatIfRow) => void): () => void {
   const questions = Array.from({ length: times }, (_, i) => ({ preset: "", scenario, chance: i + 1 }));
   return askEach(questions, onRow, () => {});
@@ -61,7 +64,7 @@ function askEach(
   questions: readonly Omit<Question, "id">[],
   onRow: (row: WhatIfRow) => void,
   onEnd: () => void,
-  /** These go before all others. */
+  /** Run before `requests`. */
   urgent: readonly Omit<Question, "id">[] = [],
 ): () => void {
   if (questions.length + urgent.length === 0) {
@@ -72,8 +75,8 @@ function askEach(
   const waiting = [...questions];
   const busy = new Set<Worker>();
   /**
-   * Workers take questions from both ends of the list. Similar systems are neighbours in it, so each Worker runs the
-   * same parts of the engine again and again, and the JavaScript engine optimises those sooner.
+   * Workers take requests from both ends of the queue. Similar systems are adjacent, so each Worker keeps running the
+   * same engine code and the JIT optimises it sooner.
    */
   function work(worker: Worker, isFromEnd: boolean): void {
     const question = first.shift() ?? (isFromEnd ? waiting.pop() : waiting.shift());
@@ -84,13 +87,13 @@ function askEach(
       return;
     }
     const id = ask(worker, question);
-    // A Worker whose program does not arrive leaves its question to the others.
+    // If a Worker fails to load, requeue its request for the others.
     worker.onerror = () => {
       waiting.unshift(question);
       leave(worker);
     };
     worker.onmessage = ({ data }: MessageEvent<WhatIfAnswer>) => {
-      // What it was woken with may still be on its way.
+      // Ignore late responses to warm-up requests.
       if (data.id !== id) return;
       if (data.row !== null) onRow(data.row);
       work(worker, isFromEnd);

@@ -1,7 +1,7 @@
-// biome-ignore-all lint/performance/noBarrelFile: it is what a bundler makes one file of.
+// biome-ignore-all lint/performance/noBarrelFile: this barrel defines a bundler chunk.
 /**
- * Everything of `/solo` that a first run does without until somebody asks for it, in one file: a page that has drawn
- * its map fetches it, and from then on needs no server.
+ * The parts of the sandbox that the first render does not need, bundled as one chunk. The page fetches it after
+ * drawing the map, and then works offline.
  */
 export { askAll } from "./ask-all";
 export { placeIn, readPlace } from "./opened-link";

@@ -5,7 +5,6 @@ import type { CheckedRun } from "@/lib/tools/solo/recorded-run";
 import type { Proof } from "../_diagram/stops";
 import { WithTerms } from "../_glossary/term";
 
-/** What each property means to whoever uses the system. */
 export const meanings: Readonly<Record<CheckName, string>> = {
   linearizable: "Linearizability (every read sees the latest write)",
   sequential: "Sequential consistency (all clients see one order)",
@@ -28,7 +27,7 @@ export const verdictWords: Readonly<Record<VerdictName, string>> = {
 };
 const promised = { yes: "guaranteed by this system", no: "not guaranteed", meaningless: "" } as const;
 
-/** Holds the run against everything that a replicated system can promise; each broken one opens its proof. */
+/** Checks the run against every consistency guarantee. Each violation links to its counterexample. */
 export function Checks({
   checked,
   onAsk,
@@ -36,7 +35,7 @@ export function Checks({
 }: {
   readonly checked: CheckedRun | "asked" | null;
   readonly onAsk: () => void;
-  /** Opens one of `proofsOf`. */
+  /** Called with an index into `proofsOf(checked)`. */
   readonly onOpen: (place: number) => void;
 }) {
   if (checked === null || checked === "asked") {
@@ -81,7 +80,7 @@ function Verdict({
 }: {
   readonly result: CheckResult;
   readonly config: CheckedRun["config"];
-  /** Its place among the proofs; -1 where no operation shows it. */
+  /** Index of the counterexample, or -1 if there is none. */
   readonly proof: number;
   readonly onOpen: (place: number) => void;
 }) {
@@ -114,7 +113,7 @@ function Verdict({
   );
 }
 
-/** The few operations that show that something did not hold, and when they were: one for each that some show. */
+/** The witness operations and their time range, for each violated check that has any. */
 export function proofsOf({ checks, ops }: CheckedRun): readonly (Proof & { readonly check: CheckName })[] {
   return checks.flatMap(({ check, witness }) => {
     const shown = ops.filter(({ id }) => witness?.ops.includes(id));

@@ -3,7 +3,7 @@ import type { TimedDeed } from "@/lib/tools/solo/scripts";
 
 type Named = (site: string) => string;
 
-/** What was done, for a mark on the bar of time; null for what nobody looks for there. */
+/** The timeline label of an action, or null if it is not marked there. */
 export function deedWords(deed: TimedDeed, nameOf: Named): string | null {
   if (isFault(deed)) return faultOf(deed.do).done(deed, nameOf);
   if (deed.do === "promote") return `${nameOf(deed.site)} promoted`;

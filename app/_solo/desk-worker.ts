@@ -13,28 +13,28 @@ import { createSoloDesk, type SoloCommand, type SoloDesk, type SoloState } from 
 import type { Script } from "@/lib/tools/solo/scripts";
 import type { SoloRun } from "@/lib/tools/solo/solo";
 
-/** What the page asks of the run: to do something, or to answer. */
+/** Messages from the page to the Worker that runs the sandbox simulation. */
 export type ToDesk =
   | { readonly ask: "command"; readonly command: SoloCommand }
-  /** The map's instruments are those of a class: what is no verb of a scenario does nothing here. */
+  /** The map's controls are shared with the console. Commands that are not scenario verbs are ignored. */
   | { readonly ask: "perform"; readonly commands: readonly Command[] }
-  /** Which city the page looks into, if any. */
+  /** Selects the site to inspect, if any. */
   | { readonly ask: "look"; readonly site: string | null }
   | { readonly ask: "question"; readonly question: Question; readonly id: number };
 
-/** What is asked of a run now and then; it is too much to be sent along with every picture. */
+/** On-demand queries, whose results are too large to send with every state update. */
 export type Question =
   | { readonly of: "scenario" | "report" | "stops" }
-  /** The messages of a stretch of time. */
+  /** A time slice for the space-time diagram. */
   | { readonly of: "piece"; readonly piece: PieceAsked }
-  /** The run so far as a file. */
+  /** Exports the run so far. */
   | { readonly of: "save"; readonly format: FormatName };
 type Answer = string | Script | Report | Stops | SpaceTimePiece;
 export type FromDesk =
   | {
       readonly is: "state";
       readonly state: Omit<SoloState, "picture">;
-      /** Null while it is the one that was sent before. */
+      /** Null if unchanged since the previous message. */
       readonly picture: PodPicture | null;
       readonly site: EngineSnapshot | null;
     }
@@ -59,9 +59,7 @@ function show(): void {
   shown = picture;
 }
 
-/**
- * Advances the run by the time since the last tick, at most by four ticks: a pause of this Worker is not caught up.
- */
+/** Advances the run by the elapsed time, capped at four ticks so that it does not jump after the Worker stalls. */
 function tick(): void {
   const now = performance.now();
   const wasPlaying = desk?.state().isPlaying ?? false;
@@ -113,7 +111,7 @@ function answerTo(question: Question, run: SoloRun): Answer {
   }
 }
 
-/** One after the other: what is opened may have to wait for the sandbox of its merge functions. */
+/** Serialises message handling, because `open` may have to wait for the merge function runtime. */
 let turn = Promise.resolve();
 self.onmessage = ({ data }: MessageEvent<ToDesk>) => {
   turn = turn

@@ -12,50 +12,50 @@ import { createAnswers } from "../_kit/worker";
 import type { FromDesk, Question, ToDesk } from "./desk-worker";
 import { linkOf, type SharedMoment, seenIn } from "./link";
 
-/** The run as a page sees it; null until the first picture. */
+/** The page's view of the run. Null until the first snapshot. */
 export type SoloView = {
   readonly state: SoloState;
-  /** The city that is looked into; null while none is, or it is down. */
+  /** The inspected site's state. Null if none is selected or it is down. */
   readonly site: EngineSnapshot | null;
-  /** Why the last thing could not be done. */
+  /** The error from the last command, if it failed. */
   readonly failed: string | null;
 } | null;
 
-/** What can be asked of a run, whether it is under way or was recorded. */
+/** Queries supported by both live and recorded runs. */
 export type RunAnswers = {
   readonly stops: () => Promise<Stops>;
-  /** What held of everything that a replicated system can promise. */
+  /** Runs the consistency checks. */
   readonly checked: () => Promise<CheckedRun>;
-  /** The messages of a stretch of time. */
+  /** A time slice for the space-time diagram. */
   readonly piece: (piece: PieceAsked) => Promise<SpaceTimePiece>;
-  /** The run so far, written for another tool. */
+  /** Exports the run so far. */
   readonly save: (format: FormatName) => Promise<string>;
 };
 
-/** A run in a Worker, and the ways to ask something of it. */
+/** The page's handle on a simulation that runs in a Worker. */
 export type Desk = RunAnswers & {
   readonly store: Store<SoloView>;
   readonly do: (command: SoloCommand) => void;
-  /** What the map's instruments ask for. */
+  /** Applies commands from the map's controls. */
   readonly perform: (commands: readonly Command[]) => void;
   readonly look: (site: string | null) => void;
   readonly scenario: () => Promise<Script>;
   readonly report: () => Promise<Report>;
-  /** The run and the moment that is shown, as a fragment of an address. */
+  /** Encodes the run and playback position as a URL fragment. */
   readonly link: () => Promise<string>;
   readonly close: () => void;
 };
 
 const hire = () => new Worker(new URL("./desk-worker.ts", import.meta.url), { type: "module" });
 
-/** A Worker that reads its program while the page still gets ready for the first run. */
+/** Started early, so that it loads in parallel with the page. */
 let woken: Worker | null = null;
 
 export function wakeDesk(): void {
   woken ??= hire();
 }
 
-/** `first` is the first picture of the run, where the page has it already. */
+/** Starts a simulation in a Worker. `first` is a precomputed initial state to show until the Worker responds. */
 export function openDesk({ scenario, atMs }: SharedMoment, first: SoloState | null = null): Desk {
   const worker = woken ?? hire();
   woken = null;

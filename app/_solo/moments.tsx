@@ -2,7 +2,7 @@ import type { SpaceTimePiece } from "@/lib/history/space-time/space-time";
 import { momentsOf, type PrimaryNoun } from "../_diagram/stops";
 import { clockTime } from "../_kit/format";
 
-/** The diagram in words. What happened somewhere can be chosen, as a point of the diagram can. */
+/** A text alternative to the diagram. Events on a node can be selected, as in the diagram. */
 export function Moments({
   piece,
   nameOf,

@@ -1,6 +1,6 @@
 export const ownSystem = "Custom settings";
 
-/** The system that runs, until there are others to choose from; `onReach`: somebody is about to. */
+/** Stands in for the system selector until it loads. `onReach` fires on hover, to start loading. */
 export function OneSystem({
   name,
   className,

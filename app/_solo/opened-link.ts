@@ -5,10 +5,10 @@ import { fromFragment } from "../_kit/fragment";
 import { type Seen, type SharedMoment, written } from "./link";
 
 const seenSchema: z.ZodMiniType<Seen> = z.object({ saved: z.number(), lost: z.number() });
-/** Most bytes that a fragment may decompress to. A scenario of this page has some thousand. */
+/** Limit on a decompressed fragment. A typical scenario is a few kilobytes. */
 const longest = 2_000_000;
 
-/** Reads a fragment; the error is a sentence for whoever opened the link. */
+/** Decodes a shared link's fragment. Errors are user-facing messages. */
 export async function placeIn(fragment: string): Promise<Result<SharedMoment, string>> {
   if (!fragment.startsWith(written)) return err("This link was made by a newer version of Faultline.");
   try {
@@ -23,7 +23,7 @@ export async function placeIn(fragment: string): Promise<Result<SharedMoment, st
   }
 }
 
-/** A scenario from anywhere, checked before anything runs. */
+/** Validates an untrusted scenario and clamps the playback position. */
 export function readPlace(scenario: unknown, atMs: unknown): Result<SharedMoment, string> {
   const script = readScript(scenario);
   if (!script.ok) return err(`This scenario is not valid. ${script.error.path}: ${script.error.expected}.`);

@@ -1,7 +1,7 @@
 import type { Outage } from "@/lib/protocol/lab/picture";
 import { seconds } from "../_kit/format";
 
-/** Black, and as large as it matters: for as long as no write has been saved anywhere. */
+/** The "Nobody can write" timer, shown until a write is acknowledged again. */
 export function OutageCard({ outage, atMs }: { readonly outage: Outage | null; readonly atMs: number }) {
   if (outage === null || outage.firstOkMs !== null) return null;
   const forMs = Math.max(0, atMs - outage.lastOkMs);

@@ -15,7 +15,7 @@ export function SaveMenu({
   className,
 }: {
   readonly write: (format: FormatName) => Promise<string>;
-  /** What only this page can save. */
+  /** Additional, page-specific options. */
   readonly more?: readonly SaveOption[];
   readonly className: string;
 }) {

@@ -3,7 +3,7 @@ import type { WhatIfRow } from "@/lib/tools/solo/what-if";
 import type { Desk } from "./desk";
 import { soloAddress } from "./link";
 
-/** `window.faultline` on this page: everything that the buttons do. */
+/** The sandbox's `window.faultline` API, which mirrors its controls. */
 function scriptOf(desk: Desk) {
   const started = new Promise<void>((resolve) => {
     const stop = desk.store.subscribe(() => {
@@ -37,7 +37,7 @@ function scriptOf(desk: Desk) {
   };
 }
 
-/** Gives scripts the run; the result takes it away again. */
+/** Installs `window.faultline`. Returns a function that removes it. */
 export function installSoloScript(desk: Desk): () => void {
   const script = scriptOf(desk);
   Object.assign(window, { faultline: script });

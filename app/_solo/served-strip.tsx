@@ -28,7 +28,9 @@ export function ServedStrip({
 
 const isNobody = (share: number) => share < 0.01;
 
-/** The bars of one colour: a page may show thirty strips, and an element for each bar would be two thousand. */
+/**
+ * One SVG path for all bars of a colour. With thirty strips on a page, separate elements would number two thousand.
+ */
 function barsOf(served: readonly number[], isAmong: (share: number) => boolean): string {
   const bars = served.map((share, i) => {
     if (!isAmong(share)) return "";

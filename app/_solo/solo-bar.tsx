@@ -22,16 +22,16 @@ import { calmAfterMs, WhatIfButton } from "./what-if-button";
 const button =
   "inline-flex min-h-11 items-center whitespace-nowrap rounded-[0.875rem] px-4 text-base font-city max-sm:px-2.5";
 const plain = `${button} bg-surface inset-ring-[1.5px] inset-ring-outline`;
-/** On a phone it sits beside the hint: a row of its own would push the map away under the finger. */
+/** On a phone these buttons sit beside the hint. An extra row would shift the map mid-gesture. */
 const comesAndGoes =
   "max-sm:absolute max-sm:right-4 max-sm:bottom-3 max-sm:w-24 max-sm:justify-center max-sm:text-note max-sm:leading-tight max-sm:whitespace-normal";
-/** As wide with one system as with all that come later, or the map would jump. On a phone it has a row of its own. */
+/** A fixed width prevents a layout shift when the options load. On a phone the selector has its own row. */
 const systems = `${button} w-72 max-sm:w-full bg-surface inset-ring-[1.5px] inset-ring-outline`;
 
-/** Loaded by itself, since it brings the data of every system: no run waits for it. */
+/** Loaded lazily because it imports the data of every preset. */
 const SystemChoice = lazy(async () => ({ default: (await import("./behind")).SystemChoice }));
 
-/** The bar above the map: which system runs, what can be done now, and what can be taken away. */
+/** The sandbox toolbar: system selector, hint, fault controls, sharing and analysis. */
 export function SoloBar({
   desk,
   state,
@@ -46,7 +46,7 @@ export function SoloBar({
   readonly desk: Desk;
   readonly state: SoloState;
   readonly failed: string | null;
-  /** A line drawn across the map, along which nobody has cut yet. */
+  /** A partition line that has been drawn but not yet applied. */
   readonly line: CutLine | null;
   readonly perform: (...commands: readonly Command[]) => Promise<boolean>;
   readonly onBack: (() => void) | null;
@@ -158,16 +158,16 @@ function hintOf(pod: PodPicture, line: CutLine | null): string {
   );
 }
 
-/** The place in the file where a run stands as its link. */
+/** The template element that holds the encoded run. */
 const place = /(<script type="text\/plain" id="run">)[^<]*(<\/script>)/;
 
-/** Saves the run with everything that it needs to go on, as one page that opens without a network. */
+/** Downloads the run as a self-contained HTML page that works offline. */
 async function saveOneFile(link: string): Promise<void> {
   const page = (await ownText()) ?? (await fetched());
   download("faultline.html", page.replace(place, `$1${link}$2`), "text/html");
 }
 
-/** In a saved page the document itself is the template, once what its program has drawn is taken out. */
+/** A saved page is its own template, once the rendered content is removed. Null on any other page. */
 async function ownText(): Promise<string | null> {
   if (pageAt("solo") !== "") return null;
   const page = document.documentElement.cloneNode(true) as HTMLElement;

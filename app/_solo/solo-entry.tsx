@@ -14,7 +14,7 @@ import { Waking } from "./waking";
 const Stories = later(async () => (await import("./behind")).Stories, <Waking />);
 const Rehearsal = later(async () => (await import("../_replay/rehearsal")).NamedRehearsal, <Waking />);
 
-/** What the address asks for. A scenario without a name is the list of them; a lesson is gone through by bots. */
+/** An empty `scenario` parameter selects the scenario list. `lesson` selects a rehearsal with bots. */
 function wanted(search: string) {
   const asked = new URLSearchParams(trimLink(search));
   const [scenario, lesson] = [asked.get("scenario"), asked.get("lesson")];
@@ -35,8 +35,8 @@ type Opened = { readonly place: SharedMoment } | { readonly problem: string };
 const never = () => () => {};
 
 /**
- * Finds out which run is wanted: one from a link, a bundled one by its name, or a fresh one. The address is read
- * here, since the page is a static file. `first` is the first picture of a fresh run, the same for everybody.
+ * Opens a shared run, a bundled scenario or the default run. The URL is read on the client because the page may be a
+ * static file. `first` is the default run's precomputed initial state.
  */
 export function SoloEntry({ first }: { readonly first: SoloState | null }) {
   const search = useSyncExternalStore(
@@ -80,7 +80,7 @@ function OneRun({
 const fresh: Opened = { place: { scenario: firstRun, atMs: 0 } };
 const isFresh = (name: string | null) => name === null && location.hash.length < 2;
 
-/** What reads and checks a run is loaded where there is one to be read. */
+/** Imports the decoder and validator on demand, since the default run needs neither. */
 async function placeWanted(name: string | null): Promise<Opened> {
   const { placeIn, readPlace } = await import("./behind");
   if (name === null || location.hash.length > 1) {

@@ -28,7 +28,7 @@ import { titleOf } from "./story-title";
 import { TimeBar } from "./time-bar";
 import { Waking } from "./waking";
 
-/** How often the run is written into the address: a reload loses at most this much of it. */
+/** How often the run is saved to the URL, in simulated time. A reload loses at most this much. */
 const keepEveryMs = 3000;
 const noLab = { cities: [] };
 
@@ -36,10 +36,10 @@ const behind = () => import("./behind");
 const StorySoFar = later(async () => (await behind()).StorySoFar);
 const WhatIf = later(async () => (await behind()).WhatIf, <Waking />);
 const Why = later(async () => (await behind()).Why, <Waking />);
-/** The stopwatch of an outage stands at the left, so wide in heights of a city's name. */
+/** Space left of the map for the downtime timer, in city label heights. */
 const besideCard = 15;
 
-/** One person, five cities, and time in the hand: the map is the instrument, the bar below it is the run. */
+/** The single-user sandbox: a simulated cluster on an interactive map, with a timeline below it. */
 export function SoloPage({
   place,
   first = null,
@@ -47,14 +47,14 @@ export function SoloPage({
   onBack,
 }: {
   readonly place: SharedMoment;
-  /** The first picture of this run, where it is known before anything has run. */
+  /** The run's initial state, if precomputed. */
   readonly first?: SoloState | null;
   readonly isEmbedded: boolean;
-  /** The way back to what the run was made from; its address stays as it is. */
+  /** Returns to the page that opened this run. When set, the run is not saved to the URL. */
   readonly onBack?: () => void;
 }) {
   const [desk, setDesk] = useState<Desk | null>(null);
-  // Before the first paint, which then has the run.
+  // A layout effect, so that the first paint already shows the run.
   useLayoutEffect(() => {
     const opened = openDesk(place, first);
     const remove = installSoloScript(opened);
@@ -92,8 +92,8 @@ function Table({
   const deeds = view?.state.deeds.length ?? 0;
   const isKept = deeds > 0 && onBack === null;
   const moment = Math.floor((view?.state.atMs ?? 0) / keepEveryMs);
-  // The address holds the run, so that a reload brings it back and a bookmark keeps it.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: it is written after every deed, and now and then.
+  // Store the run in the URL, so that it survives a reload and can be bookmarked.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: saves after every action, and periodically.
   useEffect(() => {
     if (isKept) void desk.link().then((link) => history.replaceState(null, "", `#${link}`));
   }, [desk, deeds, moment, isKept]);
@@ -113,7 +113,7 @@ function Table({
     [desk],
   );
   const shown = view?.state.picture ?? null;
-  // Time goes on ten times a second, the map changes far less often.
+  // The clock updates ten times a second, but the map changes far less often.
   const map = useMemo(
     () => (
       <Instrument
@@ -189,7 +189,7 @@ function Table({
   );
 }
 
-/** Says how the figures differ from those that the author of the link saw; null where they are equal. */
+/** Warns if the run's initial metrics differ from those that the link's author saw. */
 function useDifference(seen: SharedMoment["seen"] | null, view: SoloView): string | null {
   const [difference, setDifference] = useState<string | null>(null);
   const isCompared = useRef(false);
@@ -202,8 +202,8 @@ function useDifference(seen: SharedMoment["seen"] | null, view: SoloView): strin
 }
 
 /**
- * True for a written scenario until somebody interferes with it. In a link to the middle of a run it is recognised by
- * its expectations: a run made by hand has none.
+ * True for an authored scenario that the user has not altered. A link into the middle of one is recognised by its
+ * expectations, which interactive runs lack.
  */
 function isStory({ scenario, atMs }: SharedMoment, { deeds, kept }: SoloState): boolean {
   const { timeline = [], expect = [] } = scenario;
@@ -211,13 +211,13 @@ function isStory({ scenario, atMs }: SharedMoment, { deeds, kept }: SoloState): 
   return isWritten && deeds.length === timeline.length && kept.length === 0;
 }
 
-/** By the built-in list: What if? may bring cities that this run does not have. */
+/** Uses the built-in list, because "What if?" may add cities that this run does not have. */
 const cityName = (id: string) => cities.find((city) => city.id === id)?.city ?? id;
 
 const me = "you" as SessionId;
 const keysShown = 8;
 
-/** A city as its student would see it: what it is, what it holds, and a vote of one's own. */
+/** A site as its student would see it: its role, its data and a vote button. */
 function CityInside({
   desk,
   site,
@@ -297,7 +297,7 @@ function CityInside({
   );
 }
 
-/** Whatever ran before stays beside what runs now, to be compared and gone back to. */
+/** Compares earlier runs with the current one and lets the user return to them. */
 function KeptRuns({ desk, state }: { readonly desk: Desk; readonly state: SoloState }) {
   const [last] = state.kept;
   if (last === undefined) return null;
@@ -332,7 +332,7 @@ function KeptRuns({ desk, state }: { readonly desk: Desk; readonly state: SoloSt
             {others} older
           </option>
           {state.kept.slice(1).map((run, i) => (
-            // biome-ignore lint/suspicious/noArrayIndexKey: a kept run is its place in the row.
+            // biome-ignore lint/suspicious/noArrayIndexKey: previous runs are identified by index.
             <option key={i} value={i + 1}>
               {systemOf(run)}: {costOf(run.result)}
             </option>

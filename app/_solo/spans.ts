@@ -3,10 +3,10 @@ import type { SiteId } from "@/lib/protocol/ids";
 import type { Script } from "@/lib/tools/solo/scripts";
 import { deedWords } from "./deed-words";
 
-/** A fault that lasts, from when it was made until it was mended. */
+/** A labelled interval from a fault's injection to its repair. */
 export type Span = { readonly words: string; readonly fromMs: number; readonly toMs: number };
 
-/** What was broken when; faults that lie on each other are told by the first of them. */
+/** The fault intervals of a scenario. Of overlapping faults, only the first is included. */
 export function spansOf(
   { timeline = [], sites, durationMs }: Pick<Script, "timeline" | "sites" | "durationMs">,
   nameOf: (site: string) => string,

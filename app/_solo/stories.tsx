@@ -1,7 +1,7 @@
 import { pageAt } from "../_kit/pages";
 import { StoryGroups } from "../_news/story-groups";
 
-/** Every scenario that ships with the lab, by the sentence that says what happens in it. */
+/** Lists every bundled scenario. */
 export function Stories() {
   return (
     <main className="mx-auto max-w-[90rem] px-10 py-6 max-lg:px-5">

@@ -5,12 +5,11 @@ import { clockTime } from "../_kit/format";
 import { type Desk, openDesk } from "./desk";
 import { type Told, tellingOf } from "./telling";
 
-/** So many sentences stand beside the map: the newest, and what led to it. */
 const linesMost = 3;
 
 /**
- * What happens in a story, each sentence at its moment. The run is gone through once to its end beforehand: what a
- * read had missed is known only from what comes later.
+ * Narrates a scenario as it plays. A second Worker first runs it to the end, because what a read missed is only known
+ * from later events.
  */
 export function StorySoFar({
   desk,
@@ -24,7 +23,7 @@ export function StorySoFar({
   readonly nameOf: (site: string) => string;
 }) {
   const [telling, setTelling] = useState<readonly Told[]>([]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the cities of a story keep their names.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: city names are constant within a scenario.
   useEffect(() => {
     const ahead = openDesk({ scenario: script, atMs: script.durationMs });
     void Promise.all([ahead.stops(), ahead.report()]).then(([stops, report]) => {

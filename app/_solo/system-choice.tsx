@@ -4,7 +4,7 @@ import { groupsBy, whoWrites } from "../_presets/questions";
 import type { Desk } from "./desk";
 import { ownSystem } from "./one-system";
 
-/** The system that runs, and every other that the same run can be begun with. */
+/** Selects a preset and restarts the same scenario with it. */
 export function SystemChoice({
   desk,
   preset,
@@ -20,7 +20,7 @@ export function SystemChoice({
       className={className}
       value={preset ?? ""}
       onChange={({ target: { value } }) =>
-        // By the time the run has answered, the field shows what runs again.
+        // `value` is captured first: React resets the controlled field before the Worker responds.
         void desk
           .scenario()
           .then((old) => desk.do({ do: "open", scenario: underPreset(old, value), atMs: 0 }))

@@ -10,20 +10,19 @@ import { shortValue } from "../_kit/format";
 import { proofsOf } from "./checks";
 import { deedWords } from "./deed-words";
 
-/** Something of a story, at its moment. */
 export type Told = { readonly atMs: number; readonly text: string };
 
-/** Everything worth a sentence in a run whose whole course is known, in its order. */
+/** Describes the notable events of a completed run in time order, without repeated sentences. */
 export function tellingOf(
   { timeline = [], expect = [], durationMs }: Script,
   stops: Stops,
   report: Report,
   cityOf: (site: string) => string,
 ): readonly Told[] {
-  // What somebody does once is a part of the story; what goes on by itself is its background.
+  // Scripted operations are narrated. Background traffic is not.
   const people = new Set<string>(timeline.flatMap((deed) => (deed.do === "op" ? [deed.session] : [])));
   const clients = new Set(report.ops.map(({ session }) => session).filter((session) => !people.has(session)));
-  // People have first names, which are written small in the file of a story.
+  // Scripted sessions have first names, which are lower case in scenario files.
   const nameOf = (id: string) => (clients.has(id) ? "A client" : capital(cityOf(id)));
   const done = timeline.flatMap((deed): readonly Told[] => {
     const words = deedWords(deed, nameOf);
@@ -32,7 +31,7 @@ export function tellingOf(
   const asked = report.ops.flatMap((op): readonly Told[] =>
     people.has(op.session) ? [{ atMs: op.retMs ?? op.callMs, text: operationWords(op, nameOf) }] : [],
   );
-  // Many promises are broken in most runs. The one that the story is about is told.
+  // Most runs violate several guarantees. Mention only those that the scenario expects to be violated.
   const about = new Set(
     expect.flatMap((each) => ("check" in each && each.verdict === "violated" ? [each.check] : [])),
   );
@@ -74,7 +73,7 @@ function operationWords(
 
 const siblingsSchema = z.object({ siblings: z.array(z.json()) });
 
-/** A value without its brackets: who reads a story looks for what is in it. */
+/** Formats a value as prose, without JSON punctuation. */
 function shown(value: Json | undefined): string {
   const several = siblingsSchema.safeParse(value);
   if (several.success) return several.data.siblings.map(shown).join(" alongside ");

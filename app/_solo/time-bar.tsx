@@ -11,19 +11,19 @@ import { deedWords } from "./deed-words";
 import type { Desk } from "./desk";
 import { availabilityLabel, ServedStrip } from "./served-strip";
 
-/** A bar shows at least this much time, so that a young run is not one wide block. */
+/** The minimum span, so that a run that has just started does not fill the bar. */
 const shortestMs = 30_000;
-/** Words closer than this to the ones before them are left out; their mark stays. */
+/** A label closer than this to the previous one is omitted. Its marker stays. */
 const wordsApart = 118;
 const lostApart = 80;
 
-/** What the bar is drawn from, whether a run is under way or was recorded. */
+/** The state that the timeline needs, from a live or recorded run. */
 export type TimeState = Pick<
   SoloState,
   "atMs" | "headMs" | "isPlaying" | "speed" | "served" | "deeds" | "mishaps" | "picture"
 >;
 
-/** Time in one's hand: what was done above, who could write in the middle, what was lost below. */
+/** Playback controls and a timeline of actions, write availability and lost writes. */
 export function TimeBar({
   desk,
   state,
@@ -36,13 +36,13 @@ export function TimeBar({
   readonly desk: Pick<Desk, "do">;
   readonly state: TimeState;
   readonly nameOf: (site: string) => string;
-  /** Somebody asks what was lost at a time; null where nobody could answer. */
+  /** Called when a loss marker is clicked. Null makes the markers non-interactive. */
   readonly onWhy: ((atMs: number) => void) | null;
-  /** What was recorded cannot be undone, and has no next event to be made. */
+  /** Hides undo and single-stepping, which recordings do not support. */
   readonly isRecorded?: boolean;
-  /** The bar has room for this much time from the start. */
+  /** The initial span of the timeline. */
   readonly lengthMs?: number;
-  /** Where the run is something that happened: what the clocks said there, and how fast it goes by here. */
+  /** For a real outage: its wall-clock time and a note on the simulation's speed. */
   readonly then?: { readonly clock: string; readonly pace: string } | null;
 }) {
   const { atMs, headMs, isPlaying, speed } = state;
@@ -225,7 +225,7 @@ function Marks({
   );
 }
 
-/** Leaves out words that would stand on others. */
+/** Drops marks whose labels would overlap. */
 function apart<Mark extends { readonly atMs: number }>(
   marks: readonly Mark[],
   x: (ms: number) => number,

@@ -9,25 +9,25 @@ import { systemsLike } from "../_presets/questions";
 import { after, isChosen, type Phrase, type Subject } from "../_workbench/phrase";
 import { readAloud } from "../_workbench/sentences";
 
-/** The same run with something about its system changed. */
+/** The same scenario with a different system or setting. */
 export type Variant = {
   readonly id: string;
   readonly name: string;
   readonly detail: string;
-  /** Its name within a sentence. */
+  /** The name as used within a sentence. */
   readonly called: string;
   readonly script: Script;
-  /** It is the system that the run itself has. */
+  /** True for the run's own configuration, which is the baseline. */
   readonly isMine: boolean;
-  /** It stands at the head of the list, or in the headline, so it is asked before the others. */
+  /** Simulated first, because it appears in the headline or at the top of the table. */
   readonly isFirst: boolean;
 };
-/** What is changed from row to row. */
+/** One dimension of comparison. `ask` is its label. */
 export type Change = { readonly ask: string; readonly variants: readonly Variant[] };
 
 export const everySystem = "Compare all systems";
 
-/** Every way to vary a run: its whole system, or one thing about it, with the answers that the workbench has. */
+/** All comparisons for a run: across systems, and across the workbench's options for each setting. */
 export function changesOf(scenario: Script, mine: string | null): readonly Change[] {
   const plan = planOf(scenario);
   const systems = { ask: everySystem, variants: systemsFor(scenario, mine) };
@@ -52,13 +52,13 @@ export function changesOf(scenario: Script, mine: string | null): readonly Chang
   return [systems, ...changes.filter(({ variants }) => variants.length > 1)];
 }
 
-/** True where somebody has written how this run merges: in its cluster from the start, or as a change later on. */
+/** True if the initial configuration, or a later one, has a user-written merge function. */
 function hasFunction({ cluster, timeline = [] }: Script): boolean {
   const clusters = [cluster, ...timeline.map((deed) => (deed.do === "configure" ? deed.cluster : undefined))];
   return clusters.some((each) => each?.app?.rules.some(isFunction));
 }
 
-/** A function of one's own stands before the systems that others have built. */
+/** Lists the user's merge function, if any, before the presets. */
 function systemsFor(scenario: Script, preset: string | null): readonly Variant[] {
   const isOwn = hasFunction(scenario);
   const script = { ...scenario, expect: [] };
@@ -75,7 +75,7 @@ function systemsFor(scenario: Script, preset: string | null): readonly Variant[]
   return [...(isOwn ? [own] : []), ...presetsFor(scenario, isOwn ? null : preset)];
 }
 
-/** First the one that the others are held against, then the one that most people ask about, then what is like the first. */
+/** Order: the baseline, etcd (the most familiar), systems similar to the baseline, then the rest. */
 function presetsFor(scenario: Script, mine: string | null): readonly Variant[] {
   const names = presets.map(({ name }) => name);
   const own = names.filter((name) => name === mine);

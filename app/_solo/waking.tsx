@@ -1,6 +1,6 @@
 import { MessagePage } from "../_kit/message-page";
 
-/** Until the first picture of the run is there. */
+/** Shown until the run's first snapshot arrives. */
 export function Waking() {
   return (
     <MessagePage title="Starting the simulation">

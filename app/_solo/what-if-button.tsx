@@ -1,16 +1,16 @@
 import { useEffect } from "react";
 import { wakeWorkers } from "./ask-all";
 
-/** By then a page has started, and what is wanted next may be fetched. */
+/** Preloading waits this long, so that it does not compete with page start-up. */
 export const calmAfterMs = 3000;
 
-/** The Workers, and the page that shows what they find. */
+/** Warms up the Workers and fetches the comparison page. */
 function wake(): void {
   wakeWorkers();
   void import("./behind");
 }
 
-/** Asks every system what it would have made of the run. Its Workers wake before somebody reaches for it. */
+/** Opens the comparison across systems. Preloads it on hover, on focus or after a delay. */
 export function WhatIfButton({
   className,
   onAsk,

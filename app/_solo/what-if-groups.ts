@@ -4,13 +4,13 @@ import type { Wanted } from "../_presets/find-system";
 import { groupsBy, isMeant, questions, systemsLike } from "../_presets/questions";
 import type { Told } from "./what-if-words";
 
-/** Rows that stand together; without a label they need none. */
+/** A group of table rows, with an optional heading. */
 export type RowGroup = { readonly label: string | null; readonly rows: readonly Told[] };
 
 export const likeMine = "Similar systems first";
 export const byLoss = "Fewest lost writes first";
 
-/** The rows that somebody looks for, in the order that they chose; their own stays to be compared with. */
+/** Filters rows by the search text and groups them as selected. The baseline row is always included. */
 export function grouped(
   rows: readonly Told[],
   { typed, ask }: Wanted,
@@ -31,7 +31,7 @@ function groupsIn(rows: readonly Told[], ask: string, mine: string | null): read
       label,
       rows: rows.filter(({ variant }) => members.some(({ name }) => name === variant.id)),
     }));
-    // The row of the user's own merge function is no preset, so no group of this question has it.
+    // The user's merge function is not a preset, so it belongs to none of these groups.
     return [{ label: null, rows: rows.filter(({ variant }) => titleOf(variant.id) === "") }, ...groups];
   }
   const alike = ask === likeMine ? systemsLike(mine) : [];
@@ -46,7 +46,7 @@ function groupsIn(rows: readonly Told[], ask: string, mine: string | null): read
 
 const titleOf = (id: string) => presets.find(({ name }) => name === id)?.title ?? "";
 
-/** Whoever loses nothing comes first, then whoever serves most people for most of the time. */
+/** Sorts by fewest lost writes, then highest availability, then fewest conflicts. */
 export function byPrice({ row: a }: Told, { row: b }: Told): number {
   const total = ({ served }: WhatIfRow) => served.reduce((sum, share) => sum + share, 0);
   return a.lostWrites - b.lostWrites || total(b) - total(a) || a.conflicts - b.conflicts;

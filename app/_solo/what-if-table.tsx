@@ -85,14 +85,14 @@ export function WhatIfTable({
   );
 }
 
-/** What was broken when, above the strips of all systems. */
+/** Marks the fault intervals above the availability strips. */
 function Spans({ spans, durationMs }: { readonly spans: readonly Span[]; readonly durationMs: number }) {
   const pct = (ms: number) => `${(100 * ms) / durationMs}%`;
   let free = 0;
   return (
     <span aria-hidden="true" className="absolute inset-x-2.5 bottom-0.5 block h-7">
       {spans.map(({ words, fromMs, toMs }) => {
-        // Words that would stand on others are left out; the bracket says enough.
+        // Omit a label that would overlap the previous one. Its bracket is still drawn.
         const hasRoom = fromMs / durationMs >= free;
         if (hasRoom) free = fromMs / durationMs + 0.3;
         return (

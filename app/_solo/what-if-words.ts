@@ -4,7 +4,7 @@ import type { Workload } from "@/lib/tools/solo/workload";
 import { seconds } from "../_kit/format";
 import type { Variant } from "./variants";
 
-/** What came out, and of what. */
+/** A variant and its result. */
 export type Told = {
   readonly row: WhatIfRow;
   readonly variant: Variant;
@@ -12,7 +12,7 @@ export type Told = {
   readonly lostWithoutFaults: number | null;
 };
 
-/** Whose run the others are held against. */
+/** Whose run is the baseline. */
 export type Whose = "mine" | "class";
 
 const count = (n: number, noun: string) => `${n} ${noun}${n === 1 ? "" : "s"}`;
@@ -42,13 +42,13 @@ const verbFor: Readonly<Record<string, string>> = {
   increment: "increment",
 };
 
-/** Who had to wait longest, and for how long: the price that a system takes where it loses nothing. */
+/** Describes the longest wait, which is what a system pays for not losing writes. */
 function waited({ worstMs, worstCity }: WhatIfRow, nameOf: (site: string) => string): string {
   if (worstMs === 0) return "kept nobody waiting";
   return `left ${worstCity === null ? "clients" : nameOf(worstCity)} waiting for ${seconds(worstMs)}`;
 }
 
-/** Two sentences that are true of the rows: what mine cost, and who would have done better at what price. */
+/** Up to two sentences: the baseline's result, and that of a contrasting system. */
 export function headlineOf(
   rows: readonly Told[],
   isDone: boolean,
@@ -65,7 +65,10 @@ export function headlineOf(
   return [first, `${variant.called} would have lost ${lost(other, "none")} and ${waited(row, nameOf)}.`];
 }
 
-/** etcd, which most people know, if it lost less; else the first that lost less, or any that lost more. */
+/**
+ * Prefers etcd, the most familiar system, if it lost fewer writes. Otherwise the first that lost fewer, or else the
+ * first that lost more.
+ */
 function otherOf(rows: readonly Told[], own: WhatIfRow): Told | undefined {
   const others = rows.filter(({ row, variant }) => !variant.isMine && row.lostWrites !== own.lostWrites);
   const better = others.filter(({ row }) => row.lostWrites < own.lostWrites);

@@ -3,11 +3,11 @@ import { anotherTime, type Script } from "@/lib/tools/solo/scripts";
 import { type WhatIfRow, whatIf } from "@/lib/tools/solo/what-if";
 
 export type Question = {
-  /** Comes back with the answer. */
+  /** Echoed in the response. */
   readonly id: number;
   readonly scenario: Script;
   readonly preset: string;
-  /** The same once more, with clients and messages at slightly other moments; null for exactly the same. */
+  /** A seed that varies the timing of clients and messages. Null runs the scenario unchanged. */
   readonly chance: number | null;
 };
 /** `row` is null where the system cannot run this scenario. */
@@ -18,7 +18,7 @@ self.onmessage = async ({ data: { id, scenario, preset, chance } }: MessageEvent
   self.postMessage({ id, row: rowOf(chance === null ? scenario : anotherTime(scenario, chance), preset) });
 };
 
-/** A run that fails is one that this system cannot go through; the other rows still come. */
+/** Returns null if the simulation fails, so that the other rows are unaffected. */
 function rowOf(scenario: Script, preset: string): WhatIfAnswer["row"] {
   try {
     const row = whatIf(scenario, preset);

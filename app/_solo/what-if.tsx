@@ -149,7 +149,7 @@ function SettingChoice({
 
 const times = 100;
 
-/** Runs the same once more, a hundred times with other luck: in how many of them did a saved write die? */
+/** Repeats the run with different seeds and shows how many runs lost acknowledged writes. */
 function HowSure({ scenario, system }: { readonly scenario: Script; readonly system: string }) {
   const [lost, setLost] = useState<readonly number[] | null>(null);
   const stop = useRef(() => {});
@@ -189,7 +189,7 @@ function HowSure({ scenario, system }: { readonly scenario: Script; readonly sys
           const count = [...lost].sort((a, b) => b - a)[i];
           return (
             <span
-              // biome-ignore lint/suspicious/noArrayIndexKey: a box is one run among equals.
+              // biome-ignore lint/suspicious/noArrayIndexKey: the boxes are interchangeable.
               key={i}
               className={cx(
                 "min-w-0 flex-1 rounded-xs",

@@ -19,14 +19,14 @@ import { availabilityLabel, ServedStrip } from "./served-strip";
 import type { TimeState } from "./time-bar";
 
 const shortestMs = 100;
-/** Where nothing went wrong, the last seconds are shown. */
+/** The span shown when the run has no stops. */
 const lastMs = 4000;
 const noStops: Stops = { losses: [], oldReads: [], newLeaders: [] };
 
-/** What is shown: one of the stops, or what somebody looked up by hand. */
+/** What the diagram shows: a stop, or a point that the user selected (`place` is then null). */
 type Look = Pick<Stop, "asked" | "say"> & { readonly sort: Sort; readonly place: number | null };
 
-/** Why a saved write died, on the lines of time of the machines; and what else did not hold in this run. */
+/** The "Why?" page: explains lost writes, stale reads, failovers and violations on a space-time diagram. */
 export function Why({
   run,
   state,
@@ -36,7 +36,7 @@ export function Why({
 }: {
   readonly run: RunAnswers;
   readonly state: Pick<TimeState, "headMs" | "served" | "picture">;
-  /** The moment that somebody asks about. */
+  /** The page opens at the stop nearest to this time. */
   readonly atMs: number;
   readonly nameOf: (site: string) => string;
   readonly onClose: () => void;
@@ -176,7 +176,7 @@ export function Why({
   );
 }
 
-/** Asks the run for what is to be shown; while it is looking, only the newest wish waits. */
+/** Fetches a slice of the diagram. One request is in flight at a time, and only the latest is queued. */
 function usePiece(run: RunAnswers, asked: PieceAsked | null): SpaceTimePiece | null {
   const [piece, setPiece] = useState<SpaceTimePiece | null>(null);
   const wish = useRef<PieceAsked | null>(null);
@@ -201,7 +201,7 @@ function usePiece(run: RunAnswers, asked: PieceAsked | null): SpaceTimePiece | n
 const button =
   "inline-flex min-h-12 min-w-12 items-center justify-center rounded-[1.125rem] px-3 font-strong";
 
-/** Goes from one thing that went wrong to the next; which sort of thing can be chosen where there are several. */
+/** Previous and next buttons for the stops, and a selector if there are several kinds. */
 function StopNav({
   stops,
   sort,
@@ -210,7 +210,7 @@ function StopNav({
 }: {
   readonly stops: StopsBySort;
   readonly sort: Sort;
-  /** Null while something else is shown. */
+  /** Index of the current stop, or null if none is shown. */
   readonly place: number | null;
   readonly onStop: (sort: Sort, place: number) => void;
 }) {
@@ -259,7 +259,7 @@ function StopNav({
   );
 }
 
-/** The whole run, small: who could write when, what was lost, and which piece of it is shown above. */
+/** An overview of the whole run: availability, lost writes and the range that the diagram shows. */
 function WindowBar({
   state,
   losses,
