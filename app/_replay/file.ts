@@ -4,17 +4,17 @@ import { createAnswers } from "../_kit/worker";
 import type { RunAnswers } from "../_solo/desk";
 import type { FromReplay, Question, ShownFile, ToReplay } from "./replay-worker";
 
-/** An opened file. Its recording lives in a Worker, which answers what is asked of it. */
+/** An open replay file. The recording stays in a Worker, which `run` queries. */
 export type OpenFile = {
   readonly shown: ShownFile;
   readonly run: RunAnswers & {
-    /** What was done in it, for other systems to go through. */
+    /** Converts the recording to a scenario that can be rerun on other systems. */
     readonly again: () => Promise<Script>;
   };
   readonly close: () => void;
 };
 
-/** Reads a file beside the page; an error is a sentence. */
+/** Parses the file in a Worker. Errors are user-facing messages. */
 export async function openReplay(file: Blob): Promise<Result<OpenFile, string>> {
   const worker = new Worker(new URL("./replay-worker.ts", import.meta.url), { type: "module" });
   const answers = createAnswers();

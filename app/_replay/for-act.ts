@@ -1,7 +1,7 @@
 import type { Act } from "@/lib/lesson/schema";
 import { openForRules, openMergeCalls } from "@/lib/sandbox/for-rules";
 
-/** Only an act that runs a function, its own or one of its class, needs what functions run in. */
+/** Loads the merge function runtime, but only if the act uses its own function or one written by the class. */
 export async function openForAct(act: Act | undefined): Promise<void> {
   if (act?.runs !== undefined) await openMergeCalls();
   else await openForRules(act?.cluster.app?.rules ?? []);

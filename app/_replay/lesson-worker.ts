@@ -5,10 +5,10 @@ import { openForAct } from "./for-act";
 
 export type ActAsked = { readonly lesson: Lesson; readonly act: number };
 
-/** As many cities as make a class, and no more than a tab plays in a few seconds. */
+/** Enough to resemble a class, and few enough to simulate in a few seconds. */
 const students = 8;
 
-/** Plays one act of a lesson with bots; the answer is its trace, or why there is none. */
+/** Simulates one act with bots and responds with its trace or an error. */
 self.onmessage = async ({ data: { lesson, act } }: MessageEvent<ActAsked>) => {
   await openForAct(lesson.acts[act]);
   const played = playAct(lesson, act, { seed: 1, students });

@@ -20,11 +20,11 @@ import type { OpenFile } from "./file";
 import { CutNote } from "./verdicts";
 
 const tickMs = 100;
-/** Free for the words over the map, and for the stopwatch of an outage at its left. */
+/** Leaves space for the text above the map and the downtime timer on its left. */
 const room = { top: 6.5, right: 2.5, bottom: 5, left: 15 };
 const onPhone = { top: 1.5, right: 2, bottom: 1.5, left: 2 };
 
-/** A recorded pod: the map as it was, and time in the hand. It can be asked whatever a run under way can. */
+/** Plays back a recorded pod on the map, with a timeline and the same analysis views as a live run. */
 export function Recording({
   replay,
   cutLine,
@@ -39,9 +39,9 @@ export function Recording({
   readonly run: OpenFile["run"];
   readonly title: string;
   readonly takeaway: Act["takeaway"];
-  /** The way to other recordings. */
+  /** Controls for switching to another recording. */
   readonly others: ReactNode;
-  /** Somebody wants to go on with what was done, under another system. */
+  /** Called when the user opens the recorded scenario on another system. */
   readonly onPlay: (script: Script) => void;
 }) {
   const { endMs, everyMs, pictures, result, deeds, mishaps } = replay;

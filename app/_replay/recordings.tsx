@@ -14,14 +14,14 @@ import { Verdicts } from "./verdicts";
 
 const SoloPage = later(async () => (await import("../_solo/solo-page")).SoloPage, <Waking />);
 
-/** Something recorded that can be fetched. */
+/** A recording that is loaded on demand. */
 export type Tape = {
   readonly name: string;
   readonly takeaway?: Act["takeaway"];
   readonly read: () => Promise<Result<Blob, string>>;
 };
 
-/** One of several recordings, and the way to the others. */
+/** Loads and shows one of several recordings, with a selector for the others. */
 export function Recordings({
   title,
   tapes,
@@ -32,7 +32,7 @@ export function Recordings({
   readonly title: string;
   readonly tapes: readonly Tape[];
   readonly first?: number;
-  /** Where closing leads, for whoever came from a page that goes on. */
+  /** Label of the close button, when there is a page to return to. */
   readonly back?: string | undefined;
   readonly onClose: () => void;
 }) {

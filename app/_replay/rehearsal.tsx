@@ -40,7 +40,7 @@ export function NamedRehearsal({
   );
 }
 
-/** A whole lesson as a class of bots goes through it. */
+/** Simulates a lesson with bots and replays it act by act. */
 export function Rehearsal({
   lesson,
   first = 0,

@@ -12,7 +12,7 @@ import { Recordings, type Tape } from "./recordings";
 
 type Chosen = { readonly title: string; readonly tapes: readonly Tape[] };
 
-/** Opens whatever file is dropped or chosen; nothing of it leaves the tab. */
+/** The replay page. Opens a dropped or selected file locally, without uploading it. */
 export function ReplayEntry() {
   const [chosen, setChosen] = useState<Chosen | null>(null);
   function open(file: File | undefined): void {
@@ -57,7 +57,7 @@ export function ReplayEntry() {
   );
 }
 
-/** Two acts as eight cities went through them, for whoever has no recording of their own. */
+/** Two sample acts with eight sites, for visitors who have no recording. */
 const sampleClass: { readonly title: string; readonly tapes: readonly Tape[] } = {
   title: "A class of eight",
   tapes: [
@@ -75,7 +75,7 @@ async function read(address: URL): Promise<Result<Blob, string>> {
 
 type Found = { readonly title: string; readonly lang?: string | undefined; readonly tapes: readonly Tape[] };
 
-/** A recorded class, act by act; the token in the fragment opens it. */
+/** Replays a recorded class act by act. The URL fragment holds the access token. */
 export function ClassEntry({ code }: { readonly code: string }) {
   const [found, setFound] = useState<Found | ApiError | null>(null);
   const close = useCallback(() => location.reload(), []);

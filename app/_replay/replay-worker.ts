@@ -7,10 +7,10 @@ import type { RecordedRun, Replay } from "@/lib/tools/solo/recorded-run";
 import { type Opened, openFile } from "@/lib/tools/solo/replay";
 import { textIn } from "../_kit/file-text";
 
-/** A class of forty writes some 50 MB an hour; a tab cannot hold much more than this. */
+/** A class of forty produces about 50 MB an hour. A tab cannot hold much more than this limit. */
 const largestBytes = 150_000_000;
 
-/** What was opened as the page gets it: the recording itself stays here. */
+/** The part of a parsed file that is sent to the page. The full recording stays in the Worker. */
 export type ShownFile =
   | Exclude<Opened, { is: "recording" }>
   | { readonly is: "recording"; readonly replay: Replay; readonly cutLine: number | null };

@@ -12,7 +12,7 @@ const asked: Readonly<Record<Judged["check"], string>> = {
   "total-queue": "Queue (no lost items)",
 };
 
-/** A history without cities cannot be drawn on a map: which promises it broke, and the operations that show it. */
+/** Check results and counterexamples for an imported history, which has no sites to draw on a map. */
 export function Verdicts({
   lines,
   cutLine,
@@ -46,7 +46,7 @@ export function Verdicts({
   );
 }
 
-/** Nothing is said to be unbroken that was not put to the test. */
+/** Reports "No violations" only if at least one check actually passed. */
 function headlineOf(lines: readonly Judged[]): string {
   const has = (name: Judged["verdict"]) => lines.some(({ verdict }) => verdict === name);
   if (has("violated")) return "This history violates a guarantee";
@@ -58,7 +58,7 @@ function List({ lines }: { readonly lines: readonly Judged[] }) {
   return (
     <ul className="mt-5 divide-y divide-line">
       {lines.map(({ history, check, verdict, text, proof, circle }, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: a verdict is its place in the file.
+        // biome-ignore lint/suspicious/noArrayIndexKey: the list is never reordered.
         <li key={i} className="py-4">
           <p className="text-words">
             <b className="font-strong">{asked[check]}</b>: {verdictWords[verdict]}
@@ -75,12 +75,12 @@ function List({ lines }: { readonly lines: readonly Judged[] }) {
   );
 }
 
-/** Transactions each of which had to come before the next one, and the last before the first. */
+/** A dependency cycle: each transaction must precede the next, and the last must precede the first. */
 function CirclePicture({ circle }: { readonly circle: Judged["circle"] }) {
   return (
     <ol aria-label="Counterexample" className="mt-3 max-w-3xl">
       {circle.map(({ words, why }, i) => (
-        // biome-ignore lint/suspicious/noArrayIndexKey: a step is its place.
+        // biome-ignore lint/suspicious/noArrayIndexKey: the list is never reordered.
         <li key={i}>
           <span className="inline-block rounded-lg bg-text px-3 py-1.5 font-strong text-canvas text-note wrap-anywhere">
             {words}
@@ -95,17 +95,17 @@ function CirclePicture({ circle }: { readonly circle: Judged["circle"] }) {
   );
 }
 
-/** Operations as bars from call to answer: what shows the violation in ink, what went on beside it pale. */
+/** Draws operations as bars from invocation to response. The counterexample is dark, concurrent operations faint. */
 function ProofPicture({ proof }: { readonly proof: NonNullable<Judged["proof"]> }) {
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by keyboard.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be focusable.
     <section aria-label="Counterexample" tabIndex={0} className="mt-3 overflow-x-auto pb-2">
       <div
         className="grid gap-y-2"
         style={{ gridTemplateColumns: `auto repeat(${proof.columns}, minmax(max-content, 1fr))` }}
       >
         {proof.rows.map(({ session, bars }, row) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a row is its place.
+          // biome-ignore lint/suspicious/noArrayIndexKey: the list is never reordered.
           <Fragment key={row}>
             <span
               className="self-center pr-4 text-note text-muted"
@@ -129,7 +129,7 @@ function ProofPicture({ proof }: { readonly proof: NonNullable<Judged["proof"]> 
   );
 }
 
-/** Says where a file ends too early; null where it is whole. */
+/** Warns that the file is truncated. `line` is null for a complete file. */
 export function CutNote({ line }: { readonly line: number | null }) {
   if (line === null) return null;
   return (
