@@ -2,19 +2,19 @@ import type { Parted } from "@/lib/history/space-time/lives";
 import type { SpaceTimePiece, WeighedStroke } from "@/lib/history/space-time/space-time";
 import { isOutsider } from "@/lib/protocol/ids";
 
-/** Where time and the lines of a diagram lie on a sheet, in CSS pixels. */
+/** Geometry of a space-time diagram, in CSS pixels: time runs along x, and each node has a row. */
 export type DiagramLayout = {
   readonly left: number;
   readonly right: number;
   readonly rows: readonly { readonly node: string; readonly y: number }[];
   readonly x: (ms: number) => number;
-  /** Undefined for who has no line. */
+  /** Undefined if the node has no row. */
   readonly y: (node: string) => number | undefined;
   readonly grounds: readonly Ground[];
   readonly cracks: readonly Crack[];
   readonly ticks: readonly number[];
 };
-/** The sheet behind one side for as long as the network is cut. */
+/** The tinted background of one side for the duration of a partition. */
 type Ground = {
   readonly x: number;
   readonly y: number;
@@ -24,10 +24,10 @@ type Ground = {
 type Named = { readonly name: string; readonly side: number };
 type Crack = { readonly hole: string; readonly cliff: string };
 
-/** Two sides lie further apart than two cities of one: the crack needs the room. */
+/** Row spacing between sides, relative to that within a side. Leaves room for the crack. */
 const apart = 1.75;
 
-/** `sites` in pod order; `nearClients` is the city whose side lies next to the clients. */
+/** `sites` is in pod order. The side that contains `nearClients` is placed next to the clients' row. */
 export function layoutOf(
   piece: Pick<SpaceTimePiece, "fromMs" | "toMs" | "parted" | "speakers">,
   sites: readonly string[],
@@ -67,7 +67,7 @@ export function layoutOf(
   };
 }
 
-/** The cities side by side with whom they can speak to. */
+/** Groups the sites by side of the partition. */
 function groupsOf(
   parted: Parted | undefined,
   sites: readonly string[],
@@ -84,7 +84,7 @@ type Paper = Pick<DiagramLayout, "left" | "right" | "x"> & { readonly unit: numb
 const sideOf = ({ sides }: Parted, node: string) =>
   sides.findIndex(({ sites }) => sites.some((id) => id === node));
 
-/** How far a time reaches on the sheet; what began before it or outlasts it runs a little over the edge. */
+/** The x range of a partition, clamped to a little beyond the visible area. */
 function reachOf({ fromMs, toMs }: Parted, { left, right, x }: Paper): readonly [number, number] {
   return [Math.max(left - 80, x(fromMs)), Math.min(right + 80, x(toMs))];
 }
@@ -115,7 +115,7 @@ function cracksOf(parted: Parted, rows: readonly Row[], paper: Paper): readonly 
   });
 }
 
-/** The kinks of the logo, as steps along the line and off it: a long run, a step, half a step back. */
+/** The logo's zigzag, as [dx, dy] steps. */
 const kinks = [
   ...([
     [80, 0],
@@ -133,7 +133,7 @@ const kinks = [
   ] as const),
 ];
 
-/** A hole that opens with the cut and closes with it; its far edge shows the cliff. */
+/** SVG paths for the crack that spans a partition: the gap, and the cliff along its upper edge. */
 function crackAt(from: number, to: number, y: number, scale: number): Crack {
   const points = [{ x: from, y }];
   let off = 0;
@@ -153,10 +153,10 @@ function crackAt(from: number, to: number, y: number, scale: number): Crack {
   return { hole: shape(edge(wide)), cliff: shape(edge((x) => -wide(x) * 0.4)) };
 }
 
-/** So much room a time takes with its margins. */
+/** Width of a tick label, including margins. */
 const tickPx = 64;
 
-/** Times to write below the lines: a handful, at round numbers. */
+/** Round times for the axis labels. */
 function ticksOf({ fromMs, toMs }: Pick<SpaceTimePiece, "fromMs" | "toMs">, room: number): readonly number[] {
   const step =
     [100, 200, 500, 1000, 2000, 5000, 10_000, 30_000].find(
@@ -166,7 +166,7 @@ function ticksOf({ fromMs, toMs }: Pick<SpaceTimePiece, "fromMs" | "toMs">, room
   return Array.from({ length: Math.floor((toMs - first) / step) + 1 }, (_, i) => first + i * step);
 }
 
-/** Many strokes as one path, so that a page draws a few shapes however many messages there are. */
+/** Joins messages into one SVG path, so that the DOM size does not depend on their number. */
 export function pathOf(strokes: readonly WeighedStroke[], { x, y }: Pick<DiagramLayout, "x" | "y">): string {
   return strokes
     .map(({ from, to, sentMs, arrival, isDropped }) => {
@@ -174,7 +174,7 @@ export function pathOf(strokes: readonly WeighedStroke[], { x, y }: Pick<Diagram
       if (y1 === undefined || y2 === undefined || (arrival === null && !isDropped)) return "";
       const start = `M${x(sentMs).toFixed(1)} ${y1.toFixed(1)}`;
       if (arrival !== null) return `${start}L${x(arrival.atMs).toFixed(1)} ${y2.toFixed(1)}`;
-      // Nobody knows where it would have arrived: it goes some way and ends.
+      // A dropped message has no arrival time, so draw a stub towards its recipient.
       return `${start}l14 ${(Math.sign(y2 - y1) * 36).toFixed(1)}`;
     })
     .join("");

@@ -11,13 +11,16 @@ import { type DiagramLayout, layoutOf, pathOf } from "./layout";
 import { nounOf, type PrimaryNoun } from "./stops";
 
 const tints = ["fill-ice", "fill-sand", "fill-heath"] as const;
-/** Words keep clear of the lines that they stand on. */
+/** Outlines text in the background colour, so that it is legible on top of lines. */
 const halo = "fill-text stroke-canvas [paint-order:stroke] [stroke-width:5px] [stroke-linejoin:round]";
 
-/** On a wider screen, which is a projector, the sheet is enlarged: words and strokes grow with it. */
+/** Above this width (a projector), the whole diagram is scaled up, including text and strokes. */
 const sheetPx = 1376;
 
-/** A line for each machine, messages as slanted strokes: what led to a loss in ink, all else pale. */
+/**
+ * A Lamport space-time diagram: one line per node, with messages as diagonals. Messages causally related to the
+ * selected event are dark, the rest faint.
+ */
 export function SpaceTimeDiagram({
   piece,
   sites,
@@ -30,13 +33,13 @@ export function SpaceTimeDiagram({
   readonly piece: SpaceTimePiece;
   /** In pod order. */
   readonly sites: readonly string[];
-  /** Where every site takes writes, none stands out. */
+  /** Every site accepts writes, so no line is emphasised as the primary. */
   readonly isLedByAll: boolean;
   readonly primary: PrimaryNoun;
   readonly nameOf: NameOf;
-  /** A moment on a line was pointed at. */
+  /** Called when a point on a node's line is clicked. */
   readonly onChoose: (node: string, atMs: number) => void;
-  /** The sheet was drawn so far along under the finger. */
+  /** Called while dragging, with the time to pan by. */
   readonly onMove: (byMs: number) => void;
 }) {
   const frame = useRef<HTMLDivElement>(null);
@@ -114,7 +117,7 @@ export function SpaceTimeDiagram({
 
 const clickPx = 6;
 
-/** Takes what a pointer does to the sheet. The list below it does the same for a keyboard. */
+/** Handles clicks and drags. The event list below the diagram is the keyboard equivalent. */
 function Touch({
   layout,
   scale,
@@ -161,7 +164,7 @@ function Touch({
   );
 }
 
-/** The event that everything drawn in ink led to, or came of. */
+/** Marks the selected event, whose causal past and future are highlighted. */
 function Chosen({ node, atMs, layout }: TimePoint & { readonly layout: DiagramLayout }) {
   const y = layout.y(node);
   if (y === undefined) return null;
@@ -170,7 +173,7 @@ function Chosen({ node, atMs, layout }: TimePoint & { readonly layout: DiagramLa
 
 type Drawn = { readonly piece: SpaceTimePiece; readonly layout: DiagramLayout };
 
-/** Blue leads, green holds a copy, grey dots are a city that is gone. */
+/** Any other role is drawn as a replica. */
 const looks: Readonly<Record<string, string>> = {
   primary: "stroke-primary",
   dead: "stroke-dead [stroke-dasharray:2_7]",
@@ -200,7 +203,7 @@ function Lines({ piece, layout, isLedByAll }: Drawn & { readonly isLedByAll: boo
   );
 }
 
-/** The name of each side in a corner of its ground, where it has the room; a city alone is named by its line. */
+/** Labels each side in a corner of its band, if there is room. A side of one site already has its row label. */
 function SideNames({ layout: { grounds, rows, right } }: Pick<Drawn, "layout">) {
   return grounds.map(({ x, y, width, height, name }, i) => {
     const own = rows.filter((row) => row.y > y && row.y < y + height);
@@ -222,13 +225,13 @@ function SideNames({ layout: { grounds, rows, right } }: Pick<Drawn, "layout">) 
   });
 }
 
-/** The more there are, the paler each. */
+/** Messages get fainter as their number grows. */
 const inkOf = (count: number) => Math.max(0.14, Math.min(0.85, 45 / Math.max(1, count)));
 
 function Strokes({ piece, layout }: Drawn) {
   const of = (weight: Weight, isDropped: boolean) =>
     piece.strokes.filter((stroke) => stroke.weight === weight && stroke.isDropped === isDropped);
-  // Left of what was chosen lies what led to it, right of it what came of it.
+  // The causal past and future share a style: they lie on opposite sides of the selected event.
   const past = [...of("past", false), ...of("future", false)];
   const other = of("other", false);
   const dots = "[stroke-dasharray:0.5_6] [stroke-linecap:round]";
@@ -248,7 +251,7 @@ function Strokes({ piece, layout }: Drawn) {
   );
 }
 
-/** Who came to lead while one looks: the hexagon, and the words. */
+/** Marks each primary, and labels those promoted within the visible range. */
 function Leaders({ piece, layout, primary }: Drawn & { readonly primary: PrimaryNoun }) {
   const reigns = piece.stretches.filter(({ role }) => role === "primary");
   return reigns.map(({ node, fromMs, epoch }) => {
@@ -274,11 +277,11 @@ function Leaders({ piece, layout, primary }: Drawn & { readonly primary: Primary
   });
 }
 
-/** Words centred at a place, moved where the edge would cut them. */
+/** Clamps the centre of a label so that the label is not clipped. */
 const within = (x: number, { left, right }: DiagramLayout, half: number) =>
   Math.max(left + half, Math.min(right - half, x));
 
-/** One operation: where it was asked for, where it was saved, who alone knew of it, and where it ended. */
+/** Draws one operation: its request, where it was stored, and its response or loss. */
 function LifeLine({
   life,
   layout,
@@ -288,7 +291,7 @@ function LifeLine({
   readonly life: Life;
   readonly layout: DiagramLayout;
   readonly nameOf: NameOf;
-  /** Several operations side by side leave no room for words at each. */
+  /** Labels are shown only for a single operation, because several would overlap. */
   readonly isAlone: boolean;
 }) {
   const { asked, saved, answered, by, f } = life;
@@ -296,7 +299,7 @@ function LifeLine({
   const at = saved === null ? null : { x: x(saved.atMs), y: y(saved.node) ?? 0 };
   const from = asked === null ? null : { x: x(asked.atMs), y: y(asked.node) ?? 0 };
   const words = `${halo} text-words font-city`;
-  // Asked for where it is saved, it is one point with one name.
+  // If the requesting node also stores the write, the two points share a label.
   const isOwn = saved?.node === asked?.node;
   const who = nameOf(by);
   return (
@@ -340,7 +343,7 @@ function LifeLine({
   );
 }
 
-/** From where a write was saved to where it was gone; nothing where it lives. */
+/** Draws the span from storing a write to losing it. Renders nothing if the write survived. */
 function Ending({
   life: { gone, saved, copies },
   at,

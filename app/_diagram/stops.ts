@@ -5,14 +5,16 @@ import { unreachable } from "@/lib/kernel/assert";
 import { seconds } from "../_kit/format";
 import type { NameOf } from "../_site/names";
 
-/** A moment that explains something: which piece of the trace it needs, and its words once that is loaded. */
+/**
+ * An event to step to in the diagram. `asked` selects the slice of the trace to load, and `say` builds its caption.
+ */
 export type Stop = {
   readonly atMs: number;
   readonly asked: PieceAsked;
   readonly say: (piece: SpaceTimePiece | null) => readonly string[];
 };
 
-/** Operations that prove something, and what they prove. */
+/** The operations that witness a violated guarantee. */
 export type Proof = {
   readonly title: readonly string[];
   readonly ops: readonly string[];
@@ -20,7 +22,7 @@ export type Proof = {
   readonly toMs: number;
 };
 
-/** What one can go through, one after the other. */
+/** The kinds of stop, with their labels. */
 export const sorts = {
   losses: { one: "loss", many: "Data loss" },
   oldReads: { one: "stale read", many: "Stale reads" },
@@ -32,9 +34,9 @@ export type StopsBySort = Readonly<Record<Sort, readonly Stop[]>>;
 
 export type PrimaryNoun = "primary" | "leader";
 
-/** What a diagram shows before and after what it is about. */
+/** Context shown before and after an event. */
 const aroundMs = 700;
-/** An election begins with the silence of whoever led before. */
+/** Context shown before a promotion, to include the old primary's silence. */
 const electionMs = 3000;
 
 export function stopsBySort(
@@ -85,7 +87,7 @@ const around = (fromMs: number, toMs: number) => ({
   toMs: toMs + aroundMs,
 });
 
-/** What lies nearest to a moment; a loss before anything else, since that is what people ask about. */
+/** The stop nearest to `atMs`. Lost writes take priority, since users most often ask about them. */
 export function stopAt(
   stops: StopsBySort,
   { losses }: Stops,
@@ -98,15 +100,14 @@ export function stopAt(
   return { sort, place: distances.indexOf(Math.min(...distances)) };
 }
 
-/** Something that a diagram shows, in words. */
 type Moment = {
   readonly atMs: number;
   readonly text: string;
-  /** On whose line it happened; null for what concerns all of them. */
+  /** Null for cluster-wide events. */
   readonly node: string | null;
 };
 
-/** The same as the diagram, for whoever hears it: who led, when the network was cut, what became of the operations. */
+/** The diagram's text alternative: role changes, partitions and the steps of each operation, in time order. */
 export function momentsOf(piece: SpaceTimePiece, nameOf: NameOf, primary: PrimaryNoun): readonly Moment[] {
   const { fromMs, toMs, stretches, parted, lives, strokes } = piece;
   const roles = stretches.flatMap(({ node, role, epoch, fromMs: atMs }) => {
@@ -145,10 +146,10 @@ export function momentsOf(piece: SpaceTimePiece, nameOf: NameOf, primary: Primar
 
 const spot = ({ node, atMs }: TimePoint) => ({ node, atMs });
 
-/** What an operation is called: the lab's own writes are votes. */
+/** The lab's increments are presented as votes. */
 export const nounOf = (f: string) => (f === "increment" ? "vote" : "write");
 
-/** Why a saved write is gone: two sentences, the second tells what sealed it. */
+/** Explains a lost acknowledged write in two sentences: the situation, then what made the loss final. */
 export function lossWords(
   { city, savedBy, f, why }: Loss,
   isCut: boolean,
