@@ -2,13 +2,13 @@ import { scenarioNamed, smallestScenarios } from "@/lib/scenario/bundled/all";
 import type { BundledScenario } from "@/lib/scenario/bundled/bundled-scenario";
 import { titleOf } from "../_solo/story-title";
 
-/** A link to a story: its name in addresses, and what happens in it. */
+/** A scenario's id and link text. */
 export type Story = { readonly id: string; readonly says: string };
-/** A fault, and beside it whatever cures it. */
+/** A failure scenario and the scenarios that fix it. */
 export type Row = { readonly fault: Story; readonly cures: readonly Story[] };
 export type Group = { readonly title: string; readonly rows: readonly Row[] };
 
-/** Each line is a fault and its cures; every story that ships with the lab stands in one of them. */
+/** Each string lists a failure scenario's id, then those of its fixes. Every bundled scenario must appear here. */
 const lines: Readonly<Record<string, readonly string[]>> = {
   "Lost writes": [
     "write-that-vanished write-that-stayed",
@@ -68,7 +68,7 @@ const lines: Readonly<Record<string, readonly string[]>> = {
   "Normal operation": ["healthy-async", "switchover", "drain-to-active-active"],
 };
 
-/** A cure stands beside its fault, so it need not say that it prevents something. */
+/** Drops the "Prevented" prefix, which is redundant next to the failure. */
 function story({ id, scenario }: BundledScenario): Story {
   return { id, says: titleOf(titleOf(scenario.name).replace(/^Prevented(?:: | )/, "")) };
 }
@@ -86,13 +86,13 @@ export const groups: readonly Group[] = Object.entries(lines).map(([title, rows]
   }),
 }));
 
-/** Found by machine, one for each promise that a kind of cluster does not keep. */
+/** Generated counterexamples, one for each guarantee that a kind of cluster does not provide. */
 export const smallest: Group = {
   title: "Minimal counterexamples, found by automated search",
   rows: smallestScenarios.map((each) => ({ fault: story(each), cures: [] })),
 };
 
-/** The rows in which all of these words stand, whatever their order; a group without any is left out. */
+/** Keeps the rows that contain every word of the query, in any order, and drops empty groups. */
 export function groupsWith(words: string, all: readonly Group[]): readonly Group[] {
   const wanted = words.toLowerCase().split(/\s+/).filter(Boolean);
   return all.flatMap((group) => {

@@ -4,10 +4,10 @@ import { outageAt } from "../_kit/pages";
 import { ServedStrip } from "../_solo/served-strip";
 import { StoryGroups } from "./story-groups";
 
-/** The share of people served in each outage's own run, by its id. */
+/** Simulated availability over time, by outage id. */
 export type Strips = Readonly<Record<string, readonly number[]>>;
 
-/** Outages that anybody has heard of, to be lived through, and below them every other story of the lab. */
+/** Lists the real outages that can be replayed, followed by all other bundled scenarios. */
 export function News({ strips }: { readonly strips: Strips }) {
   return (
     <div className="mx-auto w-full max-w-[80.4em] px-10 pt-4 pb-20 text-[clamp(1rem,1.171vw,1.75rem)] max-lg:px-5">
@@ -36,7 +36,7 @@ export function News({ strips }: { readonly strips: Strips }) {
   );
 }
 
-/** When, who, what it asks, who could still work in the lab’s own run, and how long it really took. */
+/** Year, company, title, simulated availability and real duration. */
 const Line = ({ outage, served }: { readonly outage: Outage; readonly served: readonly number[] }) => (
   <a
     href={outageAt(outage.id)}

@@ -29,7 +29,10 @@ const cityName = (id: string) => cities.find((city) => city.id === id)?.city ?? 
 const scriptOf = (outage: Outage, part: Part) =>
   (part === "incident" ? outage.incident : outage.cure.scenario) as Script;
 
-/** What the clocks on the wall said at a moment of the run; null before the sources name a time, or where they name none. */
+/**
+ * Maps simulation time to the real incident's UTC time. Null if the sources give no time, or before the first they
+ * give.
+ */
 function thenAt({ clock, who }: Outage, atMs: number) {
   if (clock === undefined || atMs < clock.atMs) return null;
   const then = new Date(Date.parse(clock.utc) + (atMs - clock.atMs) * clock.timesAsFast);
@@ -37,7 +40,7 @@ function thenAt({ clock, who }: Outage, atMs: number) {
   return { clock: then.toISOString().slice(11, 19), pace: `UTC at ${who}. Simulated ${pace}.` };
 }
 
-/** An outage that can be lived through: what is known, one question, the run, and what would have helped. */
+/** The page of one real outage: the facts, a prediction question, the simulation and the fix. */
 export function OutageStory({ id }: { readonly id: string }) {
   const outage = must(outageNamed(id), "an outage of this name");
   const [desk, setDesk] = useState<Desk | null>(null);
@@ -90,7 +93,7 @@ function Stage({
   const picture = state?.picture ?? null;
   const facts = useMemo(() => mapOf([], picture), [picture]);
 
-  // It stands still twice: until somebody has answered, and where the answer shows.
+  // Playback pauses twice: at the question until it is answered, then at the end of the scenario.
   useEffect(() => {
     if (isPastQuestion && isItsRun) desk.do({ do: "rest", atMs: script.durationMs });
   }, [desk, isPastQuestion, isItsRun, script]);
@@ -178,7 +181,7 @@ function Stage({
         <div className="text-base lg:col-span-2">
           <TimeBar
             {...{ desk, nameOf: cityName, onWhy: null, lengthMs: script.durationMs }}
-            // What is lost would give the answer away.
+            // Loss markers would give the answer away.
             state={isTold ? state : { ...state, mishaps: [] }}
             then={part === "incident" ? thenAt(outage, atMs) : null}
             isRecorded

@@ -3,7 +3,7 @@ import { useState } from "react";
 import { pageAt } from "../_kit/pages";
 import { type Group, groups, groupsWith, type Row, type Story, smallest } from "./groups";
 
-/** Every story that ships with the lab, each fault beside its cure, and a field that finds one. */
+/** A searchable list of the bundled scenarios, with each failure next to its fixes. */
 export function StoryGroups() {
   const [words, setWords] = useState("");
   const isSearch = words.trim() !== "";

@@ -6,7 +6,7 @@ import { cx } from "../_kit/cx";
 import { quotable } from "../_kit/own-words";
 import { outageAt, pageAt } from "../_kit/pages";
 
-/** Who and when, and, until the run has been seen, three sentences and where each was read. */
+/** The outage's company, date and title. Unless `isShort`, also its summary and sources. */
 export function Opening({ outage, isShort }: { readonly outage: Outage; readonly isShort: boolean }) {
   const { who, when, title, facts } = outage;
   return (
@@ -34,7 +34,7 @@ export function Opening({ outage, isShort }: { readonly outage: Outage; readonly
   );
 }
 
-/** One tap away: each sentence, and the report that says so in other words. */
+/** A collapsed list of the facts, grouped by the report that they paraphrase. */
 function Sources({ facts }: { readonly facts: readonly Fact[] }) {
   const reports = [...new Set(facts.map(({ source }) => source))];
   return (
@@ -62,7 +62,7 @@ function Sources({ facts }: { readonly facts: readonly Fact[] }) {
   );
 }
 
-/** One question, asked before the run gives the answer away. */
+/** The prediction question, shown before the simulation reveals the answer. */
 export function Question({
   question: { ask, answers },
   answer,
@@ -72,9 +72,9 @@ export function Question({
 }: {
   readonly question: Outage["question"];
   readonly answer: number | null;
-  /** The run stands still until somebody has answered. */
+  /** Playback is paused until the user answers. */
   readonly isWaiting: boolean;
-  /** The run is at its end, and what it came to is being counted. */
+  /** The run has ended and its result is being computed. */
   readonly isOver: boolean;
   readonly onAnswer: (index: number) => void;
 }) {
@@ -118,15 +118,15 @@ export function Question({
   );
 }
 
-/** What happened, or the same accident with the one thing that would have helped. */
+/** The original incident, or the same faults with the fix applied. */
 export type Part = "incident" | "cure";
-/** What each run came to, as it was measured. */
+/** A summary of each run's measured result. */
 export type Told = { readonly [part in Part]?: string };
 
 const button = "min-h-[2.9em] rounded-[0.9em] px-[1em] font-strong";
 const plain = `${button} bg-surface inset-ring-[1.5px] inset-ring-outline hover:bg-sunken`;
 
-/** The answer, in the outage's own numbers and in those just measured, each under its own name. */
+/** The correct answer, with the real incident's figures and the simulation's labelled separately. */
 export function Outcome({
   outage,
   answer,
