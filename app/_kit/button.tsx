@@ -2,10 +2,10 @@ import type { ButtonHTMLAttributes } from "react";
 import { cx } from "./cx";
 
 const tones = {
-  /** The one thing this form is for. */
+  /** The primary action. */
   main: "bg-accent text-accent-ink border-transparent hover:opacity-90",
   plain: "bg-surface text-text border-outline hover:bg-sunken",
-  /** Destroys something on purpose: heavy, but not red, which is kept for wrong data. */
+  /** A destructive action. Not red, which is reserved for incorrect data. */
   strong: "bg-text text-canvas border-transparent hover:opacity-90",
   quiet: "border-transparent text-muted hover:bg-sunken hover:text-text",
 } as const;

@@ -1,7 +1,7 @@
 import { useId } from "react";
 import { cx } from "./cx";
 
-/** One of a few, all visible: a radio group drawn as one strip. */
+/** A radio group drawn as a segmented control. */
 export function Choice<T extends string>({
   label,
   options,
@@ -15,12 +15,12 @@ export function Choice<T extends string>({
   readonly value: T;
   readonly onChange: (value: T) => void;
   readonly hideLabel?: boolean;
-  /** `thumb`: to be hit by one. */
+  /** `thumb` has touch-sized targets. */
   readonly size?: "normal" | "thumb";
 }) {
   const name = useId();
   return (
-    // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: each city is exactly one `group`, so choices are not.
+    // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: the `group` role is reserved for cities.
     <fieldset role="radiogroup" className="min-w-0">
       <legend className={cx("mb-1 text-caption font-medium text-muted", hideLabel && "sr-only")}>
         {label}

@@ -2,7 +2,7 @@
 import { type ReactNode, useRef } from "react";
 import { Button } from "./button";
 
-/** A button that asks before it acts, in the browser's own dialog: focus and Escape work by themselves. */
+/** A button that asks for confirmation in a native `<dialog>`, which handles focus and Escape. */
 export function ConfirmButton({
   text,
   question,

@@ -9,7 +9,7 @@ export function CopyLink({
   className,
 }: {
   readonly link: () => Promise<string>;
-  /** What the link leads to: once it is another one, it has not been copied yet. */
+  /** Identifies the link's target. The "Copied" label resets when it changes. */
   readonly of?: unknown;
   readonly className: string;
 }) {

@@ -1,7 +1,7 @@
-/** A browser may still ask where to put a file, or be reading it, long after the click. */
+/** The browser may still be showing a save dialog or reading the blob long after the click. */
 const readByMs = 60_000;
 
-/** Saves a text as a file from this page; nothing goes to the server. */
+/** Saves text as a file, without contacting the server. */
 export function download(name: string, text: string, type = "application/json"): void {
   const url = URL.createObjectURL(new Blob([text], { type }));
   const link = document.createElement("a");

@@ -4,7 +4,10 @@ import { cx } from "./cx";
 const box =
   "min-h-10 w-full min-w-0 rounded-lg border border-outline bg-surface px-3 text-text placeholder:text-muted";
 
-/** A visible label above its control and a hint below, tied to it by ids so that neither swallows the other. */
+/**
+ * A control with a label and a hint. They are linked by id instead of nested, so the accessible name is only the
+ * label.
+ */
 function Labelled({
   id,
   label,
@@ -39,7 +42,6 @@ type TextProps = InputHTMLAttributes<HTMLInputElement> & {
   readonly mono?: boolean;
 };
 
-/** One line of text or a number. */
 export function TextField({ label, hint, mono = false, className, ...rest }: TextProps) {
   const id = useId();
   return (
@@ -62,11 +64,11 @@ type SelectProps = SelectHTMLAttributes<HTMLSelectElement> & {
   readonly label: string;
   readonly hint?: string | undefined;
   readonly options: readonly Option[];
-  /** More of them, under headings. */
+  /** Additional options, rendered as `<optgroup>`s. */
   readonly groups?: readonly { readonly label: string; readonly options: readonly Option[] }[];
 };
 
-/** One of a short list, by the browser's own control: it works on every phone. */
+/** Uses the native `<select>`, which works on every phone. */
 export function SelectField({ label, hint, options, groups = [], className, ...rest }: SelectProps) {
   const id = useId();
   return (

@@ -2,7 +2,7 @@ import { err, type Result } from "@/lib/kernel/result";
 import { isGzip, textOf } from "@/lib/tools/reading/text";
 import { inPieces, unpackedBytes } from "./fragment";
 
-/** The text of a file that somebody chose, unpacked where it is gzip; `tooLong` is said of more than `longest` bytes. */
+/** Reads a file as text, decompressing gzip. Fails with `tooLongMessage` above `maxBytes`, compressed or not. */
 export async function textIn(file: Blob, longest: number, tooLong: string): Promise<Result<string, string>> {
   if (file.size > longest) return err(tooLong);
   if (!isGzip(new Uint8Array(await file.slice(0, 2).arrayBuffer())))

@@ -8,13 +8,13 @@ export function seconds(ms: number): string {
   return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`;
 }
 
-/** Position in a lab's time as minutes and seconds. */
+/** Formats elapsed time as m:ss. */
 export function clockTime(ms: number): string {
   const whole = Math.max(0, Math.floor(ms / 1000));
   return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`;
 }
 
-/** A value as people write it: text without quotes, everything else as JSON. */
+/** Formats strings without quotes and everything else as JSON. */
 function valueText(value: Json | undefined): string {
   if (value === undefined || value === null) return "nothing";
   return typeof value === "string" ? value : JSON.stringify(value);
@@ -26,7 +26,7 @@ export function shortValue(value: Json | undefined, chars = 80): string {
   return text.length > chars ? `${text.slice(0, chars - 1)}…` : text;
 }
 
-/** What a person typed as a value: JSON where it is JSON, else text as it stands. */
+/** Parses user input as JSON, falling back to the raw string. */
 export function parseValue(text: string): Json {
   const looksLikeJson = /^\s*(-?\d|true\s*$|false\s*$|null\s*$|[[{"])/.test(text);
   if (!looksLikeJson) return text;

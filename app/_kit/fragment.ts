@@ -1,6 +1,6 @@
 import { trimLink } from "./trim-link";
 
-/** Data as the fragment of an address: compressed, and never sent to any server. */
+/** Encodes data as deflated base64url JSON for a URL fragment, which browsers never send to the server. */
 export async function toFragment(data: unknown): Promise<string> {
   const packed = new Blob([JSON.stringify(data)]).stream().pipeThrough(new CompressionStream("deflate-raw"));
   const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
@@ -8,7 +8,7 @@ export async function toFragment(data: unknown): Promise<string> {
   return text.replaceAll("+", "-").replaceAll("/", "_").replace(/=+$/, "");
 }
 
-/** Throws where the fragment is cut off, or holds more than `longest` bytes. */
+/** Throws if the fragment is truncated or decompresses to more than `maxBytes`. */
 export async function fromFragment(fragment: string, longest: number): Promise<unknown> {
   const packed = atob(trimLink(fragment).replaceAll("-", "+").replaceAll("_", "/"));
   const bytes = Uint8Array.from(packed, (character) => character.charCodeAt(0));
@@ -16,14 +16,14 @@ export async function fromFragment(fragment: string, longest: number): Promise<u
   return JSON.parse(await unpacked(stream, longest));
 }
 
-/** The text of a stream; throws where it is longer than `longest` bytes, however small it was packed. */
+/** Throws if the stream is truncated or exceeds `maxBytes`. */
 async function unpacked(stream: ReadableStream<Uint8Array>, longest: number): Promise<string> {
   const { bytes, end } = await unpackedBytes(stream, longest);
   if (end !== "whole") throw new Error(end);
   return new TextDecoder().decode(bytes);
 }
 
-/** What came of a stream, and whether it ended by itself, was cut off or was left at `longest` bytes. */
+/** Reads up to `maxBytes` from a stream. `end` says whether it completed, failed partway or exceeded the limit. */
 export async function unpackedBytes(
   stream: ReadableStream<Uint8Array>,
   longest: number,
@@ -53,7 +53,7 @@ export async function unpackedBytes(
   return { bytes, end };
 }
 
-/** A few packed kilobytes can hold many megabytes: in small pieces, a stream can still be left in time. */
+/** Splits compressed input into small chunks, so that a decompression bomb can be cancelled before it fills memory. */
 export function inPieces(): TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>> {
   const piece = 16_384;
   return new TransformStream({

@@ -2,8 +2,8 @@ import { type ComponentType, createElement, lazy, type ReactNode, Suspense } fro
 import { untilLoaded } from "@/lib/session/until-loaded";
 
 /**
- * A component whose code is fetched when it is first shown, or earlier by `preload`; `meanwhile` stands in its place.
- * A failed fetch is retried, so that going offline does not break the page.
+ * A component that is loaded on first render, or earlier by `preload`. A failed fetch is retried, so that going
+ * offline does not break the page.
  */
 export function later<Props extends object>(
   load: () => Promise<ComponentType<Props>>,

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 
-/** A whole page that says one thing and what to do next. */
+/** A full-page message with optional actions. */
 export function MessagePage({
   title,
   children,

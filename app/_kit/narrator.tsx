@@ -2,8 +2,8 @@
 import { useEffect, useRef, useState } from "react";
 
 /**
- * Says what happened to somebody who cannot see it: of several stories the sentence that changed last,
- * at most one a second. Sentences that come faster are dropped, since the logs on the page keep them all.
+ * A live region that announces the most recently changed sentence to screen readers, at most once a second. Faster
+ * updates are dropped, since the logs on the page retain them.
  */
 export function Narrator({ sentences }: { readonly sentences: readonly (string | null)[] }) {
   const [said, setSaid] = useState("");

@@ -5,11 +5,11 @@ import { cx } from "./cx";
 const looks = {
   info: { icon: Info, border: "border-l-accent", mark: "text-accent" },
   warn: { icon: TriangleAlert, border: "border-l-suspect", mark: "text-suspect" },
-  /** Wrong data, and only that. */
+  /** Reserved for incorrect data. */
   wrong: { icon: CircleAlert, border: "border-l-diverged", mark: "text-diverged" },
 } as const;
 
-/** Something a person should know now, said in words. */
+/** An inline callout with an icon. */
 export function Notice({
   look = "info",
   title,

@@ -1,4 +1,4 @@
-/** A page that is still finding out what its address asks for: what it is about stands where its title will. */
+/** A title-only placeholder, shown while a page parses its URL. */
 export function Opening({ title }: { readonly title: string }) {
   return (
     <main aria-busy="true" className="min-h-page px-6 py-6 lg:px-10">

@@ -3,7 +3,7 @@ import { createContext, type ReactNode, useContext } from "react";
 
 const Language = createContext<string | undefined>(undefined);
 
-/** Which language the lesson of this page is written in; the page itself speaks English. */
+/** Provides the language of the lesson's text. The interface itself is in English. */
 export function LessonLanguage({
   lang,
   children,
@@ -14,25 +14,27 @@ export function LessonLanguage({
   return <Language value={lang}>{children}</Language>;
 }
 
-/** Scripts that are written from the right. */
 const fromRight = ["ar", "dv", "fa", "he", "ks", "ps", "sd", "ug", "ur", "yi"];
 
-/** For an element that is all the teacher's words: screen readers speak its language, and it reads from where that begins. */
+/** `lang` and `dir` attributes for an element that contains only lesson text. */
 export function useOwnWords(): { readonly lang?: string; readonly dir?: "rtl" | "auto" } {
   const lang = useContext(Language);
   if (lang === undefined) return {};
   return { lang, dir: fromRight.includes(lang.split("-")[0] ?? "") ? "rtl" : "auto" };
 }
 
-/** Letters with signs above and below them need the room of a larger line, and so stand smaller in a headline. */
+/**
+ * True for scripts other than Latin, Cyrillic and Greek. Their stacked marks need taller lines, so headlines use a
+ * smaller font.
+ */
 export const isTall = (text: string) =>
   /(?![\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Greek}])\p{L}/u.test(text);
 
-/** Words of the teacher's own within a sentence of ours: neither turns the other round. */
+/** Isolates lesson text inside an English sentence, so that their text directions do not interfere. */
 export function OwnWords({ children }: { readonly children: ReactNode }) {
   const lang = useContext(Language);
   return lang === undefined ? children : <bdi lang={lang}>{children}</bdi>;
 }
 
-/** Words that stand in quotes have theirs within. */
+/** Converts double quotes to single ones, for text that will itself be quoted. */
 export const quotable = (words: string) => words.replaceAll("“", "‘").replaceAll("”", "’");

@@ -20,14 +20,14 @@ export function isEmbed(section: string, query: Pick<URLSearchParams, "keys">): 
 }
 
 /**
- * The address of a page that needs no server. Exported files may be served below any path, so their links are
- * relative. In a run that was saved as one file there is no other page, and every link leads to itself.
+ * The URL of a page that needs no server. The static export may be served under any path, so its links are relative.
+ * A single-file run has no other pages, so every link points to itself.
  */
 export function pageAt(name: "" | "solo" | "replay" | "merge" | "docs" | "news"): string {
   if (root === null) return `/${name}`;
   return root === "" ? "" : `${root}${name}${name === "" ? "" : "/"}index.html`;
 }
 
-/** One outage that made the news, at its first moment. */
+/** The URL of a real outage's page. */
 export const outageAt = (id: string): string =>
   root === null ? `/news/${id}` : root === "" ? "" : `${root}news/${id}.html`;

@@ -1,7 +1,7 @@
 "use client";
 import { Fragment, type ReactNode, useEffect, useRef } from "react";
 
-/** Words of a sentence that open their menu. */
+/** A phrase within a sentence that opens a menu. */
 export function PhraseButton({
   words,
   joint = "",
@@ -11,14 +11,14 @@ export function PhraseButton({
   lang,
   onOpen,
 }: {
-  /** In pieces where it is several things: what joins them is no part of the choice. */
+  /** The selected values. `joint` separates them and is styled as ordinary text. */
   readonly words: readonly string[];
   readonly joint?: string;
-  /** The mark that follows in the sentence. A browser never breaks off the end of a button, but what stands behind it. */
+  /** Trailing punctuation. Rendered inside the button, or it could wrap onto a line by itself. */
   readonly stop: string;
   readonly isOpen: boolean;
   readonly menu: string;
-  /** Of words that somebody wrote. */
+  /** Set for user-written text. */
   readonly lang?: string | undefined;
   readonly onOpen: () => void;
 }) {
@@ -63,7 +63,7 @@ export function PhraseButton({
   );
 }
 
-/** What opens under a phrase. The first control, or the chosen answer, has the keyboard; Escape closes. */
+/** The menu below a phrase. Focuses the checked or first input, and closes on Escape. */
 export function PhraseMenuFrame({
   id,
   ask,
@@ -71,7 +71,7 @@ export function PhraseMenuFrame({
   children,
 }: {
   readonly id: string;
-  /** The question that is answered in it. */
+  /** The menu's accessible label. */
   readonly ask: string;
   readonly onClose: () => void;
   readonly children: ReactNode;
@@ -97,7 +97,7 @@ export function PhraseMenuFrame({
   );
 }
 
-/** The mark with which words go on behind a phrase. */
+/** The punctuation mark that `next` starts with, if any. */
 export function stopOf(next: unknown): string {
   return typeof next === "string" ? (/^[.,;]/.exec(next)?.[0] ?? "") : "";
 }

@@ -3,16 +3,15 @@ import { type ReactNode, useId } from "react";
 import { cx } from "./cx";
 import { useWide } from "./use-size";
 
-/** What a titled part of a page is given, however it looks. */
 type TitledProps = {
   readonly title: ReactNode;
-  /** Stands at the right of the title. */
+  /** Shown to the right of the title. */
   readonly aside?: ReactNode;
   readonly children: ReactNode;
   readonly className?: string;
 };
 
-/** A part of a page whose title names the region for everybody. `look` has the classes of its pieces. */
+/** A landmark region labelled by its heading. `look` holds the class names. */
 function Titled({
   title,
   aside,
@@ -35,10 +34,7 @@ function Titled({
   );
 }
 
-/**
- * A part of the instrument: a heading, at its right how to read it, and a line. No box. What is `plain` needs no
- * heading on a phone, where room is short.
- */
+/** A section with a heading and a rule, without a box. `plain` hides the heading on phones to save space. */
 export function Section({
   className,
   aside,
@@ -65,7 +61,7 @@ export function Section({
   );
 }
 
-/** A section that is needed now and then: a laptop shows it, a phone keeps its title and opens it at a tap. */
+/** A section that collapses to its title on narrow screens. */
 export function FoldedSection({ onUnfold, ...props }: TitledProps & { readonly onUnfold?: () => void }) {
   const isWide = useWide();
   if (isWide) return <Section {...props} />;
@@ -86,7 +82,6 @@ export function FoldedSection({ onUnfold, ...props }: TitledProps & { readonly o
   );
 }
 
-/** A titled part of a page, in a box. */
 export function Card({ className, ...props }: TitledProps) {
   const look = {
     region: cx("min-w-0 rounded-xl border border-line bg-surface p-4", className),

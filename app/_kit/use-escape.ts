@@ -1,6 +1,6 @@
 import { useEffect } from "react";
 
-/** Escape leaves what covers a page, unless something inside it has taken the key. */
+/** Calls `onEscape` unless another handler has already consumed the key press. */
 export function useEscape(leave: () => void): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {

@@ -1,9 +1,9 @@
 import { useEffect, useState } from "react";
 
-/** How long a page must have stood still before a tap is meant for it, and not for what was there before. */
+/** A tap sooner than this after a change was probably meant for the previous content. */
 const settledMs = 700;
 
-/** False while what `name` names has only just appeared under a finger that may still be tapping. */
+/** True once `name` has been unchanged for `afterMs`. Protects new controls from accidental taps. */
 export function useSettled(name: string, afterMs = settledMs): boolean {
   const [settled, setSettled] = useState("");
   useEffect(() => {

@@ -1,7 +1,7 @@
 "use client";
 import { type RefObject, useCallback, useLayoutEffect, useState, useSyncExternalStore } from "react";
 
-/** An element's size in CSS pixels, and the height of its letters. `zoom`: how much larger than 16 pixels a rem is. */
+/** An element's size and font size (`em`) in CSS pixels. `zoom` is the root font size divided by 16. */
 export type Size = {
   readonly width: number;
   readonly height: number;
@@ -11,7 +11,7 @@ export type Size = {
 
 const letterHeightOf = (element: Element) => Number.parseFloat(getComputedStyle(element).fontSize);
 
-/** Size of an element, null before it is on the page. Known before the first paint: what is drawn to it never flashes. */
+/** Tracks an element's size, which is null until it mounts. Measures before the first paint to avoid flicker. */
 export function useSize(element: RefObject<Element | null>): Size | null {
   const [size, setSize] = useState<Size | null>(null);
   useLayoutEffect(() => {
@@ -31,13 +31,13 @@ export function useSize(element: RefObject<Element | null>): Size | null {
   return size;
 }
 
-/** The width for the `viewBox` of a drawing that grows with the letters of its page: in sixteenths of a rem. */
+/** The element's width in sixteenths of a rem, for a `viewBox` that scales with the page's font size. */
 export function useDrawnWidth(element: RefObject<Element | null>): number {
   const size = useSize(element);
   return size === null ? 0 : size.width / size.zoom;
 }
 
-/** Pages are built as for a laptop, where each of these queries holds. */
+/** Server rendering assumes a laptop, which matches every query used here. */
 function useMedia(query: string): boolean {
   const watch = useCallback(
     (changed: () => void) => {
@@ -58,7 +58,7 @@ export function useLandscape(): boolean {
   return useMedia("(orientation: landscape)");
 }
 
-/** True on a laptop or a wall, where the map has words over it; a phone shows them one below the other. */
+/** True on a laptop or projector, where text overlays the map. Phones stack the two. */
 export function useWide(): boolean {
   return useMedia("(width >= 64rem)");
 }

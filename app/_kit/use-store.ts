@@ -1,12 +1,12 @@
 import { useEffect, useState, useSyncExternalStore } from "react";
 import type { Store } from "@/lib/session/view-model";
 
-/** Draws a component from a store that lives outside React. */
+/** Subscribes a component to an external store. */
 export function useStore<T>(store: Store<T>): T {
   return useSyncExternalStore(store.subscribe, store.get, store.get);
 }
 
-/** The pod's time, going on between two pictures of it: ten steps a second while something is counted. */
+/** Extrapolates the pod's time between snapshots, updating every 100 ms while `isRunning`. */
 export function useTicking(nowMs: number, isRunning: boolean): number {
   const [ms, setMs] = useState(nowMs);
   useEffect(() => {

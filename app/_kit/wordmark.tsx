@@ -1,6 +1,6 @@
 import { isSingleFile, pageAt } from "./pages";
 
-/** The mark: a leader and a copy, torn apart along the fault. */
+/** The logo: a primary and a replica, split by a fault line. */
 export function Mark({ className = "size-[1.35em]" }: { readonly className?: string }) {
   return (
     <svg viewBox="0 0 24 24" aria-hidden="true" className={className}>
@@ -10,7 +10,7 @@ export function Mark({ className = "size-[1.35em]" }: { readonly className?: str
   );
 }
 
-/** The product's name with its mark, a link home. */
+/** The logo and product name, linking to the home page. */
 export function Wordmark({ className = "text-base" }: { readonly className?: string }) {
   return (
     <a

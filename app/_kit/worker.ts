@@ -1,9 +1,9 @@
-/** Questions to a Worker, each with a number that its answer carries. */
+/** Matches a Worker's responses to requests by id. */
 type Answers = {
-  /** Asks `post` to send a question under this number; resolves with its answer. */
+  /** Calls `post` with a new request id and resolves with the response passed to `came`. */
   readonly ask: <Answer>(post: (id: number) => void) => Promise<Answer>;
   readonly came: (id: number, value: unknown) => void;
-  /** The Worker has died: rejects every question that is still open. */
+  /** Rejects all pending requests after a Worker failure. */
   readonly failed: (why: Error) => void;
 };
 
@@ -32,7 +32,9 @@ export function createAnswers(): Answers {
   };
 }
 
-/** Somebody who works in a Worker of their own: one question at a time, and only the last one counts. */
+/**
+ * Runs one request at a time in a Worker. A new request cancels the one in progress. `leave` terminates the Worker.
+ */
 export function createLastAsked<Question, Answer>(hire: () => Worker) {
   let worker: Worker | null = null;
   let isBusy = false;
@@ -43,7 +45,7 @@ export function createLastAsked<Question, Answer>(hire: () => Worker) {
   }
   return {
     ask(question: Question, onAnswer: (answer: Answer) => void, isLast: (answer: Answer) => boolean): void {
-      // Whoever still works on an older question is faster replaced than waited for.
+      // Replacing a busy Worker is faster than waiting for its obsolete result.
       if (isBusy) leave();
       worker ??= hire();
       isBusy = true;
@@ -53,7 +55,7 @@ export function createLastAsked<Question, Answer>(hire: () => Worker) {
       };
       worker.postMessage(question);
     },
-    /** Drops a question under way. Whoever has none stays, and need not be hired for the next one. */
+    /** Cancels the request in progress. An idle Worker is retained for reuse. */
     drop(): void {
       if (isBusy) leave();
     },
@@ -61,8 +63,8 @@ export function createLastAsked<Question, Answer>(hire: () => Worker) {
   };
 }
 
-/** More than these wait for memory, not for a core. */
+/** Beyond this, memory is the bottleneck instead of cores. */
 const workersMost = 4;
 
-/** As many as share a long piece of work well on this machine. */
+/** The number of Workers to use for a long job on this machine. */
 export const handsHere = () => Math.min(workersMost, Math.max(1, navigator.hardwareConcurrency ?? 2));
