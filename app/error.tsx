@@ -2,7 +2,7 @@
 import { Button } from "./_kit/button";
 import { MessagePage } from "./_kit/message-page";
 
-/** A bug in a page: the site behind it may go on, so loading the page again resumes it. */
+/** Shown when a page throws. Reloading resumes the student's seat. */
 export default function ErrorPage({ error }: { readonly error: Error }) {
   return (
     <MessagePage

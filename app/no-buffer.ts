@@ -1,2 +1,2 @@
-/** Stands for Node's Buffer in the browser: see `next.config.js`. */
+/** Replaces Node's Buffer polyfill in browser bundles. See `next.config.js`. */
 export const Buffer = undefined;

@@ -3,7 +3,6 @@ import { MessagePage } from "./_kit/message-page";
 
 export const metadata = { title: "Page not found" };
 
-/** Any address that is none of ours. */
 export default function NotFound() {
   return (
     <MessagePage

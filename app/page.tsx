@@ -8,7 +8,7 @@ import { RunningLabs } from "./_lab/running-labs";
 
 const link = "text-base font-medium underline underline-offset-4 max-md:py-2";
 
-/** The way in: join above the crack, teach below it, and one button for who is alone. */
+/** The home page, where students join a class and teachers start a lesson. */
 export default function FrontPage() {
   return (
     <div className="relative flex min-h-page flex-col overflow-hidden bg-ice text-[clamp(1rem,1.318vw,1.75rem)]">

@@ -3,7 +3,7 @@ import { News } from "../_news/news";
 import { OutageStory } from "../_news/outage-story";
 import { show } from "./show";
 
-// One program for the list and for each outage; which page it is, and what was measured for it, stands in the file.
+// One bundle serves the list and every outage page. Data attributes hold the outage id or the precomputed strips.
 const { outage, strips = "{}" } = document.getElementById("page")?.dataset ?? {};
 show(
   "news",

@@ -5,7 +5,7 @@ import { SiteNav } from "../_kit/site-nav";
 import { installTranslationSupport } from "../_translation/install";
 import ErrorPage from "../error";
 
-/** Puts a page into its place in a file; what the file shows there until then goes in the same moment. */
+/** Mounts a page of the static export, replacing its placeholder HTML. */
 export function show(section: string, page: ReactNode): void {
   const place = document.getElementById("page");
   if (place === null) return;
@@ -19,7 +19,6 @@ export function show(section: string, page: ReactNode): void {
   );
 }
 
-/** An error boundary: shows the error page in place of a page that throws. */
 class Guard extends Component<{ readonly children: ReactNode }, { readonly error: Error | null }> {
   override state = { error: null };
 

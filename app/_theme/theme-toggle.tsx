@@ -2,7 +2,7 @@
 import { Moon, Sun } from "lucide-react";
 import { rememberTheme, themeCookie } from "./theme";
 
-/** Changes the page between light and dark and remembers it. Both icons exist; CSS shows the right one. */
+/** Toggles and stores the theme. Both icons are rendered, and CSS shows the right one. */
 export function ThemeToggle() {
   function toggle(): void {
     const root = document.documentElement;

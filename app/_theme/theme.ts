@@ -1,13 +1,13 @@
-/** Themes a person can choose for ordinary pages; without a choice the system's is used. */
+/** Themes for ordinary pages. The default follows the operating system. */
 type PageTheme = "light" | "dark";
-/** Themes of the screen: white for lit rooms, dark for dark ones. */
+/** Projector themes, for lit and dark rooms. */
 type ScreenTheme = "projector" | "projector-dark";
 
-/** Cookies hold the choice: unlike other storage they are the same for every port, and can end. */
+/** Stored in cookies, which unlike web storage are shared across ports and can expire. */
 export const themeCookie = "faultline-theme";
 export const screenThemeCookie = "faultline-screen-theme";
 
-/** Keeps a choice of theme for a year in this browser. Holds nothing about a person. */
+/** Stores the theme for a year. The cookie holds no personal data. */
 export function rememberTheme(cookie: string, theme: PageTheme | ScreenTheme): void {
   // biome-ignore lint/suspicious/noDocumentCookie: the Cookie Store API does not exist on plain http.
   document.cookie = `${cookie}=${theme}; path=/; max-age=31536000; samesite=lax`;

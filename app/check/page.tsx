@@ -3,7 +3,7 @@ import { RoomCheckPage } from "../_check/room-check";
 
 export const metadata: Metadata = { title: "Room check" };
 
-/** Says before class whether this room's network will carry the lesson. */
+/** Tests before class whether the room's network can support a lesson. */
 export default function CheckPage() {
   return <RoomCheckPage />;
 }

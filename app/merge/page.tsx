@@ -3,7 +3,7 @@ import { ExerciseEntry } from "../_exercise/workshop";
 
 export const metadata: Metadata = { title: "Write your own merge" };
 
-/** Ten merges to be written, each tried on two hundred accidents. */
+/** Exercises in writing merge functions, each tested on 200 random cases. */
 export default function Merge() {
   return <ExerciseEntry />;
 }

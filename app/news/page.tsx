@@ -4,7 +4,7 @@ import { pageData } from "../_server/page-data";
 
 export const metadata: Metadata = { title: "Real outages" };
 
-/** Each strip is a run of the lab, played when the page is built. */
+/** The availability strips are simulated at build time. */
 export default async function NewsPage() {
   const strips = await pageData("outageStrips");
   return <News strips={strips} />;

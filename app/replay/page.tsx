@@ -3,7 +3,7 @@ import { ReplayEntry } from "../_replay/replay-entry";
 
 export const metadata: Metadata = { title: "Replay a run" };
 
-/** A recorded run from a file, which stays in this tab. */
+/** Replays a local file without uploading it. */
 export default function ReplayPage() {
   return <ReplayEntry />;
 }

@@ -4,7 +4,7 @@ import { SoloEntry } from "../_solo/solo-entry";
 
 export const metadata: Metadata = { title: "Sandbox" };
 
-/** A whole cluster in one tab: nothing of it reaches a server, a shared run neither. */
+/** The sandbox simulates a whole cluster in one tab. Runs never reach the server, even when shared. */
 export default async function Solo() {
   const first = await pageData("firstPicture");
   return <SoloEntry first={first} />;

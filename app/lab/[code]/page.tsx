@@ -10,7 +10,7 @@ export async function generateMetadata({ params }: Params): Promise<Metadata> {
   return { title: `Lab ${tidyCode((await params).code)}` };
 }
 
-/** A seat: this tab is a data centre. */
+/** The student's page. Each tab runs one site. */
 export default async function LabPage({ params }: Params) {
   const code = tidyCode((await params).code);
   return (

@@ -21,7 +21,6 @@ export async function generateMetadata({ params }: Asked): Promise<Metadata> {
   };
 }
 
-/** One outage, from its first moment. */
 export default async function OutagePage({ params }: Asked) {
   const outage = outageNamed((await params).id);
   if (outage === undefined) notFound();

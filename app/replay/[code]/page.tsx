@@ -6,7 +6,7 @@ export const metadata: Metadata = { title: "Replay a class" };
 
 type Props = { readonly params: Promise<{ readonly code: string }> };
 
-/** A recorded class, for whoever holds the token that stands in the fragment. */
+/** Replays a recorded class. Requires the token in the URL fragment. */
 export default async function ClassPage({ params }: Props) {
   const code = tidyCode((await params).code);
   return <ClassEntry code={code} />;

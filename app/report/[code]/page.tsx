@@ -4,7 +4,7 @@ import { ReportEntry } from "../../_report/report-entry";
 
 export const metadata: Metadata = { title: "What your class broke" };
 
-/** What a class expected, and what happened: for everybody who was there. */
+/** The class report, which compares predictions with results. */
 export default async function ReportPage({
   params,
 }: {
