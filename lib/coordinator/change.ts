@@ -126,8 +126,8 @@ export function progress(turn: Turn): boolean {
 }
 
 /**
- * True while a lease from an earlier, appointed reign may still run although the present cluster grants none. Its
- * holder may still answer reads, so no primary is appointed before that lease has expired.
+ * True while a lease from an earlier configuration may still be valid, although the current one grants none. Its
+ * holder may still serve reads, so no primary is appointed until it expires.
  */
 function mayHoldOldLease(pod: PodState, plan: Change["plan"], now: number): boolean {
   if (plan.kind !== "configure" || isAppointed(pod.view.cluster)) return false;

@@ -37,7 +37,7 @@ export function configure(turn: Turn, cluster: Cluster, presets: PresetNames): s
   return null;
 }
 
-/** Puts the new cluster in force, in a new epoch, once the writes are paused. */
+/** Applies the new configuration in a new epoch, once writes are paused. */
 export function finishConfigure(turn: Turn, plan: Plan, settled: boolean): void {
   if (keepsAuthority(turn.pod, plan)) putInForce(turn, plan);
   else changeKind(turn, plan, settled);
@@ -48,10 +48,7 @@ export function whyInterrupted({ pod, now }: Turn, plan: Change["plan"]): string
   return keepsAuthority(pod, plan) && !isDecidedBySites(pod.view.cluster) ? whyOver(pod, now) : null;
 }
 
-/**
- * Changes the settings without moving data: the present primary goes on in a new epoch; where there is none, the
- * next primary begins it.
- */
+/** Changes the settings without moving data. The current primary, or else the next one, starts a new epoch. */
 function putInForce(turn: Turn, { cluster, words }: Plan): void {
   const { pod, now } = turn;
   const before = pod.view.cluster;
@@ -60,7 +57,7 @@ function putInForce(turn: Turn, { cluster, words }: Plan): void {
   const serving = { ...next, phase: "serving" } as const;
   const reigning = reigningIn(pod);
   restartCounts(pod.sites.values(), now);
-  // Anti-flapping counts only recoveries by the failover in force, not by the one it replaces.
+  // Anti-flapping counts only recoveries under the current failover policy.
   if (cluster.failover !== before.failover) pod.recoveredMono = null;
   // Without a primary, the last recorded sync set stays valid as long as `ack` and `sync` give the same guarantee.
   if (reigning !== null || promiseOf(cluster) !== promiseOf(before)) pod.syncSet = [];

@@ -104,7 +104,7 @@ function logOnePlus(z: number): number {
  */
 export type Watched = {
   status: Judgement;
-  /** When the present count of silence began, in ms of the coordinator's clock. */
+  /** Start of the silence timer, in ms on the coordinator's clock. */
   countedFrom: number;
   /** Recent heartbeat intervals. */
   rhythm: Rhythm;

@@ -51,10 +51,7 @@ function holdsEverything(pod: PodState, site: SiteId): boolean {
   return view.cluster.sync.rule !== "any" || outranks(pod, site) >= votersNeeded(pod);
 }
 
-/**
- * How many voters have to be heard so that one of the `count` holders of any acknowledged write is among them
- * (Patroni's quorum commit).
- */
+/** How many voters must report so that one of them holds every given acknowledged write (Patroni's quorum commit). */
 function votersNeeded({ view, syncSet }: PodState): number {
   return votersToHear(view.cluster.sync, syncSet.length);
 }
@@ -104,7 +101,7 @@ export function furthestAhead(pod: PodState, members: readonly Member[]): Member
   return rest.reduce((best, member) => (compareLogs(member, best) > 0 ? member : best), first);
 }
 
-/** Why nobody may be promoted, in a sentence that names what each choice would cost. */
+/** Explains why no site is eligible, and what promoting one would risk. */
 export function whyNobody(pod: PodState): string {
   const { view, reign, syncSet } = pod;
   if (!hasSyncSet(view.cluster) || reign === null) return `Nobody may be promoted: ${everyReason(pod)}.`;

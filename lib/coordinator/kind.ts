@@ -6,10 +6,7 @@ import { listOf } from "../protocol/words";
 /** The names of the presets before and after a change; null for settings that no preset has. */
 export type PresetNames = { readonly from: string | null; readonly to: string | null };
 
-/**
- * Which authority decides about writes. Where it changes, all sites start a new generation from one copy
- * (rules C61 and C101).
- */
+/** Identifies the authority that orders writes. Changing it starts a new generation from one seed (C61, C101). */
 function kindOf(cluster: Cluster): string {
   if (cluster.mode === "quorum") return `quorums ${cluster.merge}`;
   // Which of two concurrent writes a site kept depends on their order, so another order needs a new generation.
@@ -25,7 +22,7 @@ function kindOf(cluster: Cluster): string {
   return isDecidedBySites(cluster) ? cluster.failover : "coordinator";
 }
 
-/** True where the coordinator says who is primary, and grants leases. */
+/** True if the coordinator appoints the primary and grants leases. */
 export function isAppointed(cluster: Cluster): boolean {
   return !isDecidedBySites(cluster) && !hasNoLog(cluster);
 }
@@ -42,8 +39,8 @@ export function changedAxes(before: Cluster, after: Cluster): readonly (keyof Cl
 }
 
 /**
- * Axes that route, pace or refuse requests. They change neither what an acknowledgement or a log position promises
- * nor who decides on the primary.
+ * Settings for routing, timing and admission. They affect neither acknowledgement guarantees, log positions nor how
+ * the primary is chosen.
  */
 const tuning: readonly (keyof Cluster)[] = [
   "upstream",

@@ -83,9 +83,8 @@ export function whyTooEarly(pod: PodState, now: number): string | null {
 }
 
 /**
- * The store that keeps the lease (etcd, Consul) as a quorum of members at sites. Nothing can be written
- * without more than half of them: no lease is granted or renewed, and nobody is promoted. A store without
- * members is the coordinator itself, which is there whenever this runs.
+ * Why the lease store (etcd, Consul) is unavailable, or null. Grants, renewals and promotions need a majority of its
+ * members. A store without members is the coordinator itself, and always available.
  */
 export function whyStoreDown(pod: PodState): string | null {
   const { store, failover } = pod.view.cluster;
@@ -135,7 +134,7 @@ function consequence({ view }: PodState, primary: SiteId, missing: readonly Site
 const graceMs = 200;
 const askAgainMs = 1000;
 
-/** True where nobody is promoted before the former primary is proven to have stopped. */
+/** True if promotion must wait until the former primary is confirmed stopped. */
 export function needsProof({ failover, fencing }: Cluster): boolean {
   return failover === "managed" || fencing.includes("stonith");
 }

@@ -33,7 +33,7 @@ export function observe(turn: Turn): void {
     issue(turn, { primary: null }, `${cityOf(view.primary)} no longer says that it is primary.`);
 }
 
-/** Every site of the primary component says that it is primary: the view repeats their epoch, and names nobody. */
+/** Every site in the primary component is a primary, so the view mirrors their epoch and names none. */
 function noteComponent(turn: Turn, claims: readonly Member[], highest: number): void {
   const { view } = turn.pod;
   const [first] = claims.filter((member) => epochOf(member) === highest);

@@ -25,7 +25,7 @@ export type Member = Watched & {
   demotedBy: number | null;
 };
 
-/** An orderly change under way; writes are paused while it lasts. */
+/** A planned change in progress. Writes are paused meanwhile. */
 export type Change = {
   readonly plan:
     | {

@@ -60,7 +60,7 @@ function lostBetween(ahead: Member, winner: Member): string {
   return count <= 0 ? "what only they hold is counted lost" : `${count} writes are counted lost`;
 }
 
-/** The tree under a new primary: it streams from nobody, and nobody from the one that it replaced. */
+/** The replication tree after a promotion: the new primary is the root and adopts the old one's children. */
 export function treeUnder({ view, reign }: PodState, primary: SiteId): Cluster {
   const { cluster } = view;
   if (cluster.failover !== "topology") return cluster;
@@ -73,7 +73,7 @@ export function treeUnder({ view, reign }: PodState, primary: SiteId): Cluster {
   return { ...cluster, upstream };
 }
 
-/** Waits until those who can be promoted have applied what they hold (RDS: its readers catch up first). */
+/** Why promotion is waiting for readers to apply their backlog (as in RDS), or null. */
 export function whyNotApplied(pod: PodState): string | null {
   const { failover, standby } = pod.view.cluster;
   if (failover !== "managed" || standby !== "hot" || pod.reign === null) return null;

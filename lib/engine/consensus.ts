@@ -121,7 +121,7 @@ export function createConsensus(site: Site): Mode {
   return mode;
 }
 
-/** Decides who serves an operation: this site, the primary, or nobody. */
+/** Serves, forwards, queues or refuses a request. */
 function route(state: Consensus, request: Request): void {
   const { site, stage } = state;
   const { op, asker } = request;
@@ -340,7 +340,7 @@ function cannotWrite(state: Consensus): string | null {
   if (site.view === null) return null;
   if (isCertifying(state)) return isInComponent(state) ? null : outsideComponent(state).why;
   const { primary, reason } = site.leadership;
-  // A replica hears its primary only, so it cannot count who else is there.
+  // A follower is in contact only with its leader, so it cannot count reachable voters.
   if (isVoter(state) && (stage.kind !== "replica" || primary === null)) {
     const alone = whyNoMajority(state);
     if (alone !== null || stage.kind === "primary") return alone;

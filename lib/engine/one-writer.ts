@@ -297,7 +297,7 @@ function lagOf({ site, log, upstream }: OneWriter): number | null {
   return upstream.end === null ? null : Math.max(0, upstream.end.lsn - log.shownLsn);
 }
 
-/** Decides who serves an operation: this site, the primary, or nobody. */
+/** Serves, forwards or refuses a request. */
 function route(writer: OneWriter, request: Request): void {
   const { site } = writer;
   const { op } = request;

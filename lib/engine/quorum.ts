@@ -345,7 +345,7 @@ function snapshotOf(parts: QuorumParts): ModeSnapshot {
   };
 }
 
-/** Why a write would be refused, where that is the same for every key: everybody owns everything. */
+/** Why a write would be refused. Reported only under strict quorums in which every site owns every key. */
 function cannotWrite({ site, reach }: QuorumParts): string | null {
   if (site.view === null) return null;
   const { members, cluster } = site.view;

@@ -88,7 +88,7 @@ const tooBusy: Refusal = {
   why: `More than ${limits.pendingOps} operations are already waiting here.`,
 };
 
-/** Why this site serves nobody at the moment; null when it does. */
+/** Why this site cannot serve the operation at the moment, or null. */
 function notServing({ site, rebuild }: Shell, op: Operation): Refusal | null {
   if (site.view === null) {
     return { error: "NO_PRIMARY", why: "This site has not yet heard from the coordinator." };

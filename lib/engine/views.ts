@@ -55,7 +55,7 @@ function obeyView(shell: Shell, view: View): void {
   if (before === null) setTimer(site, "resend", resendMs(view));
 }
 
-/** Brings the data to the generation of the view in force, then lets the mode act on the view. */
+/** Brings the data to the current view's generation, then notifies the mode. */
 export function enterView(shell: Shell, before: View | null): void {
   const { site } = shell;
   const view = site.view;

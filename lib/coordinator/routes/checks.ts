@@ -3,10 +3,7 @@ import type { SelfReport } from "./surroundings";
 
 type Health = { up: boolean; streak: number };
 
-/**
- * Health checks as a proxy makes them (HAProxy's `fall` and `rise`): a site leaves after so many failed
- * checks in a row and comes back after so many good ones.
- */
+/** HAProxy-style health checks: down after `fall` consecutive failures, up after `rise` successes. */
 export function createChecks() {
   const sites = new Map<SiteId, Health>();
 

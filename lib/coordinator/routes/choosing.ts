@@ -47,7 +47,7 @@ function byRoute(routing: Routing, view: View, { session, nowMs }: Asking): Choi
       break;
   }
   if ("dnsTtlMs" in route) {
-    // With many writers the name resolves to each in turn, whether that site is alive or not (round-robin DNS).
+    // Round-robin DNS: if every site takes writes, the name resolves to each in turn, alive or not.
     const answer = () =>
       everySiteWrites(view.cluster.mode) ? (nextInTurn(routing, view.members)[0] ?? null) : view.primary;
     return dns.choose(session, { answer, ttlMs: route.dnsTtlMs, nowMs }, around);

@@ -22,7 +22,7 @@ export function refusesOutside(state: Consensus): boolean {
   return state.site.view?.cluster.raft.checkQuorum === true && !isSettling(state);
 }
 
-/** Until the sites have agreed who is left, which takes two timeouts at most, nobody is refused. */
+/** Requests are not refused during a membership change, which takes at most two timeouts. */
 function isSettling(state: Consensus): boolean {
   const { site, upstream } = state;
   const heardMono = upstream.heardMono ?? Number.NEGATIVE_INFINITY;

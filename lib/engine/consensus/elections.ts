@@ -161,7 +161,7 @@ function watchQuorum(state: Consensus): void {
   stepDown(state, `${silent}: it steps down.`);
 }
 
-/** Raises the epoch and votes for itself, on disk before anybody is asked. */
+/** Increments the term and persists a vote for itself before requesting others. */
 function campaign(state: Consensus): void {
   const { site } = state;
   const me = site.identity.site;

@@ -30,7 +30,7 @@ export function resume(writer: OneWriter, peer: SiteId): void {
   else append(writer, peer, progress, []);
 }
 
-/** A replica asks for the log from its position on: stream to it, have it rewound, or send it a copy. */
+/** Answers a follow request by streaming, reporting divergence or sending a snapshot. */
 export function onFollow(writer: OneWriter, from: SiteId, message: SiteMessageOf<"follow">): void {
   const { site, log } = writer;
   const { position, history, generation } = message;

@@ -53,7 +53,7 @@ export type Reading = { readonly request: Request; readonly sinceMono: number };
 
 /** What a replica knows of the site whose log it follows, and of the primary behind it. */
 export type Upstream = {
-  /** Whom it follows, since when; null while there is nobody. */
+  /** The site being followed, if any, and since when. */
   readonly site: SiteId | null;
   readonly sinceMono: number;
   /** Time of the last append from the upstream, or null. */

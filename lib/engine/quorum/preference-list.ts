@@ -19,8 +19,8 @@ type Quota = {
 };
 
 /**
- * The quorum of one request: `needed` answers of anybody, of the coordinator's own region (Cassandra's
- * `LOCAL_QUORUM`), or a majority of the owners in every region (`EACH_QUORUM`, which has no number).
+ * A request's quorum: `needed` responses from any region, or from the coordinator's (Cassandra's `LOCAL_QUORUM`), or
+ * a majority of the owners in every region (`EACH_QUORUM`, which ignores `needed`).
  */
 export function quotaOf(
   { members, cluster }: View,

@@ -92,7 +92,7 @@ export function read(
   }
 }
 
-/** Every other member, none of which has answered yet; nobody where quorums are strict. */
+/** Empty reply slots for the members outside the preference list. Sloppy quorums only. */
 function membersBeyond(view: View | null, asked: readonly SiteId[]): Map<SiteId, null> {
   const others = view?.members.filter((member) => !asked.includes(member)) ?? [];
   return new Map(view?.cluster.quorum.sloppy === true ? others.map((member) => [member, null]) : []);

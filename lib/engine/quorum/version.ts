@@ -9,7 +9,7 @@ import type { Vector } from "../../protocol/vector";
 /** `lww` keeps the newest version; `siblings` keeps all concurrent ones. */
 export type QuorumRule = Extract<Cluster["merge"], "lww" | "siblings">;
 
-/** What is held of one key, the newest first: one version, or several that nobody has settled (`siblings`). */
+/** A key's versions, newest first. Siblings and per-field writes make more than one. */
 export type Versions = readonly Version[];
 
 export const none: Versions = [];
