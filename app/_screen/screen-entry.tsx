@@ -32,7 +32,13 @@ export function ScreenEntry({ code }: { readonly code: string }) {
   if (opened !== null)
     return <ScreenPage client={opened.client} code={code} joinOrigin={joinOrigin(origins, opened.at)} />;
   return (
-    <MessagePage title={`Lab ${code}`}>
+    <MessagePage
+      title={
+        <>
+          Lab <span translate="no">{code}</span>
+        </>
+      }
+    >
       <p role="status">Connecting the projector…</p>
     </MessagePage>
   );

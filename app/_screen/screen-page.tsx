@@ -24,7 +24,13 @@ export function ScreenPage({
   switch (view.phase) {
     case "connecting":
       return (
-        <MessagePage title={`Lab ${code}`}>
+        <MessagePage
+          title={
+            <>
+              Lab <span translate="no">{code}</span>
+            </>
+          }
+        >
           <p role="status">Connecting the projector…</p>
         </MessagePage>
       );
