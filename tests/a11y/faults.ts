@@ -1,9 +1,9 @@
 import type { Page } from "@playwright/test";
 import axe, { type RunOptions } from "axe-core";
 
-/** What axe finds wrong, as lines that a person can act on. Of all that it looks at, a dark page changes colours alone. */
+/** Lists axe violations, one per line. Dark mode changes only colours, so it is checked for contrast alone. */
 export async function faultsOf(page: Page): Promise<string[]> {
-  // Half a megabyte: once for a document, and not for every look at it.
+  // axe is half a megabyte, so inject it once per document.
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
   const light = await look(page, {});
   await paint(page, "dark");
@@ -25,7 +25,7 @@ function look(page: Page, options: RunOptions): Promise<string[]> {
   );
 }
 
-/** Changes the colours, all at once. */
+/** Switches the colour scheme and finishes any CSS transitions. */
 async function paint(page: Page, colorScheme: "light" | "dark"): Promise<void> {
   await page.emulateMedia({ colorScheme });
   await page.evaluate(() => {

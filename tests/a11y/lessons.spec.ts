@@ -5,21 +5,21 @@ import { touching } from "../pictures/touching";
 
 type Shown = { readonly name: string; readonly students: readonly string[] };
 
-/** Whose pages are looked at on which surface. */
+/** Which pages are checked at each screen size. */
 const looks = [
   { surface: "wall", pagesOf: () => ["screen"] },
   { surface: "laptop", pagesOf: ({ students }: Shown) => ["console", ...students] },
   { surface: "phone", pagesOf: ({ students }: Shown) => students },
 ] as const;
 
-/** Draws a page; false where nothing but figures has changed since one like it was looked at. */
+/** Renders a page. Returns false if it differs only in its digits from one already checked. */
 async function isNew(page: Page, shown: { n: number; of: string }, known: Set<string>): Promise<boolean> {
   const text = await page.evaluate(async ({ n, of }) => {
     const { dataset } = document.documentElement;
     if (of === "screen") dataset.theme = "projector";
     else delete dataset.theme;
     Reflect.get(window, "showMoment")(n, of);
-    // The map measures its frame first, and is drawn in the next one.
+    // The map measures its container first and renders in the next frame.
     await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
     return document.body.textContent.replace(/\d/g, "0");
   }, shown);
@@ -28,7 +28,7 @@ async function isNew(page: Page, shown: { n: number; of: string }, known: Set<st
   return !isKnown;
 }
 
-test("in no act of any lesson do two texts or marks touch, on the wall, a laptop or a phone", async ({
+test("no labels or markers overlap in any act of any lesson, on a projector, laptop or phone", async ({
   page,
 }) => {
   test.setTimeout(900_000);

@@ -11,7 +11,7 @@ test.beforeAll(({ server: running }) => {
   server = running;
 });
 
-/** How far the page is wider than its window. */
+/** Horizontal overflow in pixels. */
 function overflow(page: Page): Promise<number> {
   return page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
 }
@@ -41,9 +41,9 @@ const plainPages = [
   "/console/ZZZZZZ",
 ];
 
-// Each by itself: the longest of them takes axe as long as all the others.
+// One test per page: axe takes as long on the longest page as on all the others together.
 for (const path of plainPages) {
-  test(`${path} has no faults and one main heading`, async ({ page }) => {
+  test(`${path} has no axe violations and one main heading`, async ({ page }) => {
     await page.goto(`${server.origin}${path}`);
     await expect(page.getByRole("heading", { level: 1 })).toHaveCount(1);
     await expect(page.getByRole("heading", { level: 1 })).not.toContainText("Joining");
@@ -51,14 +51,14 @@ for (const path of plainPages) {
   });
 }
 
-test("a page says what it is before its script has run", async ({ request }) => {
+test("every page has a server-rendered main heading", async ({ request }) => {
   for (const path of plainPages) {
     const page = await request.get(`${server.origin}${path}`);
     expect((await page.text()).match(/<h1[ >]/g), path).toHaveLength(1);
   }
 });
 
-test("seat, console and screen at work have no faults", async ({ context }) => {
+test("a running seat, console and projector have no axe violations", async ({ context }) => {
   const lab = await createLab(server, { preset: "yjs", title: "Accessible", sites: 3 });
   const tabs = await openClass(context, server, lab, 2);
   await meshed(tabs);
@@ -84,7 +84,7 @@ test("seat, console and screen at work have no faults", async ({ context }) => {
     expect(await faultsOf(console), section).toEqual([]);
   }
 
-  // Values side by side on the seat, and the application's rules on the console.
+  // Also cover siblings on the seat and application merge rules on the console.
   const rules = [{ key: "cart*", rule: "union" }];
   await command(server, lab, { do: "configure", cluster: { merge: "app", app: { rules } } });
   await expect(first.page.getByRole("region", { name: "Conflicts to resolve" })).toBeVisible();
@@ -105,7 +105,7 @@ test("seat, console and screen at work have no faults", async ({ context }) => {
   for (const tab of tabs) await tab.page.close();
 });
 
-test("on a phone of 360 pixels nothing is wider than the window", async ({ browser }) => {
+test("no page overflows horizontally on a 360 px phone", async ({ browser }) => {
   const context = await browser.newContext({ viewport: { width: 360, height: 740 } });
   const page = await context.newPage();
   const lab = await createLab(server, { preset: "yjs" });
@@ -145,7 +145,7 @@ test("a student writes, fails and restarts the site with the keyboard alone", as
   await expect(page.getByRole("row", { name: /x 42/ })).toBeVisible();
 });
 
-test("every site of the console can be operated without a pointer, and the page tells what came of it", async ({
+test("a site can be crashed and restarted from the console by keyboard, and the result is announced", async ({
   context,
 }) => {
   const pair = await createLab(server, { preset: "postgres-async", sites: 2 });
@@ -162,7 +162,7 @@ test("every site of the console can be operated without a pointer, and the page 
   await page.keyboard.press("Enter");
   await expect(page.getByRole("status")).toContainText("Frankfurt is down. Mumbai is still the primary");
   await expect(city).toHaveAccessibleName(/dead/);
-  // The same button takes it back, in the same place.
+  // The button is a toggle and keeps focus.
   await expect(crash).toHaveAttribute("aria-pressed", "true");
   await page.keyboard.press("Enter");
   await expect(city).toHaveAccessibleName("Frankfurt, replica, epoch 1");

@@ -5,7 +5,7 @@ import { faultsOf } from "./faults";
 
 type Listed = Pick<PageState, "name" | "on">;
 
-/** A projector has colours of its own; every other page follows the machine's, light or dark. */
+/** Renders a gallery state. The projector has its own theme; other pages follow the system colour scheme. */
 function show({ name, isWall }: { readonly name: string; readonly isWall: boolean }): void {
   document.documentElement.toggleAttribute("data-theme", false);
   const { dataset } = document.documentElement;
@@ -14,7 +14,7 @@ function show({ name, isWall }: { readonly name: string; readonly isWall: boolea
   Reflect.get(window, "show")(name);
 }
 
-/** What a student would have to scroll for. `seat-details` is an instrument, and as long as it needs to be. */
+/** Buttons that a student must scroll to reach. `seat-details` is exempt because it is meant to scroll. */
 function outOfReach({ name, isPhone }: { readonly name: string; readonly isPhone: boolean }): string[] {
   if (!isPhone || !/^seat-(?!details)/.test(name)) return [];
   const buttons = [...document.querySelectorAll("button")];
@@ -23,7 +23,7 @@ function outOfReach({ name, isPhone }: { readonly name: string; readonly isPhone
     .map((button) => `below the first screen: ${button.textContent}`);
 }
 
-test("every state of every page that is pictured has no faults, and on a phone nothing to press lies below the first screen", async ({
+test("no gallery state has axe violations, and a seat's buttons are above the fold on a phone", async ({
   page,
 }) => {
   test.setTimeout(600_000);
