@@ -84,7 +84,7 @@ function filesUnder(folder: string): string[] {
 const sources = ["lib", "server", "app", "tests"].flatMap(filesUnder).filter((file) => /\.tsx?$/.test(file));
 const text = new Map(sources.map((file) => [file, readFileSync(join(root, file), "utf8")]));
 
-/** Everything a file names after `from`, `import(` or `import "`: paths from the root, or package names. */
+/** A file's static and dynamic imports, as root-relative paths or package names. */
 function importsOf(file: string): string[] {
   const found = (text.get(file) ?? "").matchAll(/(?:from\s+|import\s*\(\s*|import\s+)"([^"]+)"/g);
   return [...found].map(([, name = ""]) => {
@@ -160,7 +160,7 @@ test("server never imports app or session, app never imports server or the simul
   expect(violations).toEqual([]);
 });
 
-test("a machine's outputs are told apart in one place: whoever runs one gives it other hands", () => {
+test("state machine outputs are dispatched in one place, shared by every host", () => {
   const placesOf = (output: RegExp) => sources.filter((file) => output.test(text.get(file) ?? ""));
   expect(placesOf(/(case |=== )"(set|cancel)-timer"/)).toEqual(["lib/runtime/carry-out.ts"]);
   expect(placesOf(/(case |=== )"fence"/)).toEqual(["lib/runtime/coordinator-host.ts"]);
@@ -171,7 +171,7 @@ test("yjs is imported in merge by its crdt file only", () => {
   expect(users.every((file) => /^lib\/merge\/rules\/crdt/.test(file))).toBe(true);
 });
 
-/** Words that would let a clock, chance or the outside world into a deterministic folder. */
+/** Identifiers that would bring time, randomness or I/O into deterministic code. */
 const bannedWords: readonly RegExp[] = [
   /\bDate\b/,
   /\bMath\.(random|log|log2|log10|exp|pow|sin|cos|tan)\b/,
@@ -185,7 +185,7 @@ const bannedWords: readonly RegExp[] = [
   /\bprocess\b/,
 ];
 
-test("the pure folders know no clock, chance, promise or outside world", () => {
+test("the pure folders use no clock, randomness, promises or I/O", () => {
   const violations: string[] = [];
   for (const file of sources.filter((name) =>
     pureFolders.some((folder) => name.startsWith(`lib/${folder}/`)),
@@ -196,7 +196,7 @@ test("the pure folders know no clock, chance, promise or outside world", () => {
   expect(violations).toEqual([]);
 });
 
-/** Drops comments and the contents of strings and templates: prose may speak of clocks. */
+/** Strips comments and string contents, which may mention banned identifiers. */
 function withoutComments(code: string): string {
   return code
     .replaceAll(/\/\*[\s\S]*?\*\//g, "")
@@ -207,7 +207,7 @@ function withoutComments(code: string): string {
     .replaceAll(/\/\/.*$/gm, "");
 }
 
-test("no import cycle exists, of types neither", () => {
+test("there are no import cycles, including type-only ones", () => {
   const byName = new Map(sources.map((file) => [file.replace(/\.tsx?$/, ""), file]));
   const graph = new Map(
     sources
@@ -239,13 +239,13 @@ function firstCycle(graph: ReadonlyMap<string, readonly string[]>): string | nul
   return null;
 }
 
-test("source files stay under 400 lines, and nobody re-exports a folder", () => {
+test("source files have at most 400 lines, and there are no barrel files", () => {
   const long = sources.filter((file) => (text.get(file) ?? "").split("\n").length > 400);
   const barrels = sources.filter((file) => /^export \* from/m.test(text.get(file) ?? ""));
   expect({ long, barrels }).toEqual({ long: [], barrels: [] });
 });
 
-test("the top level holds only what is known", () => {
+test("the repository root has no unexpected entries", () => {
   const known = [
     "package.json",
     "package-lock.json",
@@ -255,7 +255,7 @@ test("the top level holds only what is known", () => {
     "README.md",
   ];
   const folders = ["app", "lib", "server", "public", "tests", "node_modules", "test-results", "pictures"];
-  // What `npm start` and `npm pack` make, and nobody keeps.
+  // Untracked output of `npm start` and `npm pack`.
   const made = /^(dist|next-env\.d\.ts|faultline-.*\.tgz)$/;
   const strangers = readdirSync(root).filter(
     (name) => !name.startsWith(".") && !known.includes(name) && !folders.includes(name) && !made.test(name),
@@ -265,7 +265,7 @@ test("the top level holds only what is known", () => {
   );
 });
 
-test("what a browser loads uses the small build of zod, whose methods are functions", () => {
+test("browser code uses zod/mini, not the full zod build", () => {
   const large = sources.filter(
     (file) => /^(lib|app)\//.test(file) && /from "zod"/.test(text.get(file) ?? ""),
   );

@@ -6,8 +6,8 @@ type Locked = {
   readonly resolved?: string;
 };
 
-/** `npm ci` refuses a lockfile that leaves out the binaries of other systems, as a sparse registry makes it. */
-test("the lockfile names every system's binaries, and no download address", () => {
+/** A partial registry mirror can omit other platforms' binaries from the lockfile, and `npm ci` then rejects it. */
+test("the lockfile lists every platform's binaries and no registry URLs", () => {
   const lock = JSON.parse(readFileSync("package-lock.json", "utf8")) as { packages: Record<string, Locked> };
   const names = Object.keys(lock.packages);
   const wanted = Object.values(lock.packages).flatMap((one) => Object.keys(one.optionalDependencies ?? {}));

@@ -9,7 +9,7 @@ function filesUnder(folder: string, ending: string): string[] {
     .sort();
 }
 
-/** The names of all tests of the project; a template's variable part counts for nothing. */
+/** The titles of all `.test.ts` tests. Template placeholders are not expanded. */
 const titles = filesUnder("tests", ".test.ts").flatMap((file) =>
   [...readFileSync(file, "utf8").matchAll(/\btest(?:\.each\([^)]*\))?\(\s*(["'`])(.*?)\1/gs)].map(
     ([, , title = ""]) => title,
@@ -24,7 +24,7 @@ const specs = filesUnder("lib", "SPEC.md").map((file) => ({
   rules: [...readFileSync(file, "utf8").matchAll(/^- \*\*([A-Z]\d+)\*\*/gm)].map(([, id = ""]) => id),
 }));
 
-test("every rule of every SPEC.md has one id, and a test whose name carries it", () => {
+test("every SPEC.md rule has a unique id that a test title cites", () => {
   expect(specs.map(({ file }) => file)).toEqual([
     "lib/coordinator/SPEC.md",
     "lib/engine/SPEC.md",
