@@ -6,12 +6,9 @@ import { build } from "esbuild";
 import { startStun } from "../../server/stun";
 import { freePort } from "../free-port";
 
-/**
- * Serves the benchmark's own pages (`pages/*.ts`, bundled), and starts, each in a process of its own,
- * signalling for the mesh page and y-webrtc's stock signalling server.
- */
+/** Serves the bundled benchmark pages, plus two signalling servers in separate processes: ours and y-webrtc's. */
 export type BenchPages = {
-  /** Where a page of this name is, told of the STUN responder as the product's pages are. */
+  /** The page's URL, with the STUN and signalling addresses in its query. */
   readonly url: (name: string) => string;
   readonly stockSignalling: string;
   readonly close: () => Promise<void>;
@@ -29,7 +26,7 @@ async function bundle(name: string): Promise<string> {
   return built.outputFiles[0]?.text ?? "";
 }
 
-/** A signalling server in a process of its own; resolves when it answers. */
+/** Spawns a signalling server and waits until it responds. */
 async function startSignalling(port: number, args: readonly string[]): Promise<ChildProcess> {
   const child = spawn(process.execPath, args, {
     env: { ...process.env, PORT: String(port) },

@@ -12,9 +12,9 @@ const tabs = 6;
 const bots = 24;
 const votes = 20;
 const cuts = 5;
-/** In this act every city of the class has a copy. */
+/** An act in which every city is a replica. */
 const act = "same-with-a-crdt";
-/** What the projector has not shown by then it never will. */
+/** How long to wait for an expected snapshot. */
 const patienceMs = 90_000;
 const limitsMs = {
   everybodyIsThere: 20_000,
@@ -25,7 +25,7 @@ const limitsMs = {
 
 type Seat = { faultline: { increment: (key: string, by: number) => Promise<{ status: string }> } };
 
-/** A projector: what it is sent it shows with its next frame. */
+/** A headless projector client. A real one renders each snapshot in its next frame. */
 function openProjector(origin: string, code: string) {
   const socket = io(`${origin}${planes.control}`, {
     ...{ path: socketPath, transports: ["websocket"], query: { lab: code }, auth: { as: "screen", code } },
@@ -34,7 +34,7 @@ function openProjector(origin: string, code: string) {
   followPicture(socket, (picture) => {
     for (const look of looks) look(picture);
   });
-  /** How long it took until a picture was as wanted. */
+  /** Resolves with the time in ms until a matching snapshot arrives. */
   function shows(wanted: (picture: LabPicture) => boolean): Promise<number> {
     const since = performance.now();
     return new Promise((resolve, reject) => {
@@ -58,7 +58,7 @@ function hasAll({ pods }: LabPicture): boolean {
   );
 }
 
-/** From then on a phone offers the vote: whoever presses at once is the first to find out whether that was too early. */
+/** True once phones enable the vote button. Voting immediately reveals whether it was enabled too early. */
 function isOffered({ lesson, pods }: LabPicture): boolean {
   const [podPicture = null] = pods;
   return !isTooEarly({ act: lesson?.act ?? null, podPicture, cannotWrite: null });
@@ -72,7 +72,10 @@ async function openTab(browser: Browser, url: string): Promise<Page> {
   return page;
 }
 
-/** A class of real tabs and bots comes, becomes one cluster, votes and is cut; the baselines are what a lesson can bear. */
+/**
+ * Times a class of real tabs and bots as it joins, forms a cluster, votes and is partitioned. Baselines are latency
+ * budgets.
+ */
 export async function benchClass(): Promise<void> {
   const [server, browser] = [await startLabServer(), await launch()];
   const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
@@ -101,12 +104,12 @@ export async function benchClass(): Promise<void> {
     const [page] = pages;
     const tookMs: number[] = [];
     while (tookMs.length < votes && page !== undefined) {
-      // Bots rest while a class is asked: every write that the projector shows now is this one.
+      // Bots are idle during the prediction step, so the next write shown is this one.
       const isShown = projector.shows((picture) => savedIn(picture) > tookMs.length);
       const { status } = await page.evaluate(() =>
         (window as unknown as Seat).faultline.increment("votes", 1),
       );
-      // A vote that was refused is shown nowhere, and a student votes again.
+      // A rejected vote never appears, so retry as a student would.
       if (status === "ok") tookMs.push(await isShown);
     }
     tell("voteOnTheProjector", quantile(tookMs, 0.95), votes);

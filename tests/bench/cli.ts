@@ -21,9 +21,9 @@ import { benchWifi } from "./wifi";
 
 type Bench = {
   readonly run: () => Promise<void>;
-  /** It starts the server as it is packed. */
+  /** Needs a production build. */
   readonly isPacked?: true;
-  /** A program that it puts beside the product. */
+  /** An external program that must be installed. */
   readonly program?: string;
 };
 
@@ -65,12 +65,12 @@ async function main(): Promise<number> {
     return false;
   });
   if (able.some(([, { isPacked }]) => isPacked === true)) {
-    // Figures stand on stdout, one a line; what a build says does not belong between them.
+    // Build output goes to stderr: stdout carries only JSON results.
     const { status } = spawnSync("npm", ["run", "build"], { stdio: ["ignore", process.stderr, "inherit"] });
     if (status !== 0) return 2;
   }
   for (const [, { run }] of able) await run();
-  // For people: on stdout figures stand alone.
+  // The human-readable summary also goes to stderr.
   for (const verdict of figures.flatMap(judge)) process.stderr.write(`${verdict}\n`);
   return able.length === wanted.length ? 0 : 2;
 }

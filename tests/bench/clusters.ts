@@ -2,7 +2,7 @@ import type { ClusterPatch } from "../../lib/protocol/cluster";
 import type { SiteId } from "../../lib/protocol/ids";
 import { createLoopPod, type LoopPod } from "./loop-pod";
 
-/** The kinds of cluster that the engine is measured as. */
+/** Cluster configurations for the engine and memory benchmarks. */
 export const measuredClusters: readonly {
   readonly name: string;
   readonly cluster: ClusterPatch;
@@ -23,7 +23,7 @@ export const measuredClusters: readonly {
 
 const cities = ["mumbai", "pune", "frankfurt"] as SiteId[];
 
-/** A pod of the kind that has begun to work, standbys in step. */
+/** Starts a pod and runs it until its standbys are in sync. */
 export function startPod(
   { cluster, sites }: (typeof measuredClusters)[number],
   carry?: <T>(message: T) => T,

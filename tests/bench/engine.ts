@@ -6,8 +6,8 @@ const puts = 20_000;
 const keys = 1000;
 
 /**
- * What a replicated put costs the engines of a whole pod in one process, with no network and no disk to
- * wait for: puts and steps a second, beside appending the same record as JSON to a list of lines.
+ * Engine throughput (puts and steps per second) for a pod in one process, without network or disk latency. The
+ * baseline appends the same records as JSON to an array.
  */
 export async function benchEngine(): Promise<void> {
   for (const kind of measuredClusters) {
@@ -36,7 +36,7 @@ export async function benchEngine(): Promise<void> {
   }
 }
 
-/** The least that a log can be: each record as a line of JSON, and the newest value of each key. */
+/** A minimal log: one JSON line per record, and the latest value of each key. */
 function bareAppend(): void {
   const lines: string[] = [];
   const values = new Map<string, string>();

@@ -8,7 +8,7 @@ import { emit, quantile, round } from "./line";
 const closings = 7;
 const timeoutMs = 3_000;
 
-/** How a primary goes away: with its page's farewell, or without a word. */
+/** Ways to stop the primary: gracefully with `pagehide`, or without warning. */
 const farewells = {
   "clean close": (tab: Tab) => tab.page.close({ runBeforeUnload: false }),
   "killed renderer": (tab: Tab) => killRenderers(browserOf(tab)),
@@ -21,9 +21,8 @@ function browserOf(tab: Tab): Browser {
 }
 
 /**
- * In the witness's page: an open loop of writes, one every 10 ms whatever became of the last (one that
- * was on its way to the dead primary stays unknown until its deadline). Resolves with the wall time of
- * the first that is acknowledged in a later epoch.
+ * Runs an open loop of one write every 10 ms in the witness tab, because a write sent to the dead primary hangs until
+ * its deadline. Resolves with the wall time of the first acknowledgement in a later epoch.
  */
 function firstSuccess(tab: Tab, epoch: number): Promise<number> {
   return tab.page.evaluate((before) => {
@@ -84,7 +83,7 @@ async function measure(kind: keyof typeof farewells): Promise<number[]> {
   return samples;
 }
 
-/** Tab gone → first acknowledged write of the new reign, on one machine's wall clock. */
+/** Time from losing the primary's tab to the first acknowledged write in the new epoch, on one machine's clock. */
 export async function benchFailover(): Promise<void> {
   for (const kind of Object.keys(farewells) as (keyof typeof farewells)[]) {
     const total = await measure(kind);

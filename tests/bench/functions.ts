@@ -18,7 +18,7 @@ const accidents = 200;
 const cityCount = 3;
 const growing = "function merge(a, b, before) { return a + b - before; }";
 
-/** What a merge function costs whoever tries it, and the cities in which it runs. */
+/** The cost of a custom merge function, in the exercises and in a running cluster. */
 export async function benchFunctions(): Promise<void> {
   await openMergeCalls();
   const tell = (metric: string, value: number | null, n: number, notes: string) =>
@@ -42,7 +42,7 @@ export async function benchFunctions(): Promise<void> {
   tell("a key with a long history is shown", quantile(shown, 0.5), shown.length, long);
 }
 
-/** Cities that press the same heart, each in its own rhythm, and hear of each other a little later. */
+/** Simulates cities that increment one counter at different rates over delayed links. */
 function liveKey(merged: Omit<AppRule, "key">): { readonly tookMs: number; readonly writes: number } {
   const sites = cities.slice(0, cityCount).map(({ id }) => id);
   const plan = planOf({

@@ -1,10 +1,10 @@
 import { readFileSync } from "node:fs";
 import type { BenchLine } from "./line";
 
-/** What one figure is to come to: at least, or at most so much. `by` says whether the figure itself counts or its ratio. */
+/** A lower or upper bound for one metric. `by` selects its value or its ratio to the baseline. */
 export type Goal = {
   readonly bench: string;
-  /** How the metric begins, and what its notes begin with where several have the same name. */
+  /** Prefix of the metric's name. `notes`, also a prefix, distinguishes metrics that share a name. */
   readonly metric: string;
   readonly notes?: string;
   readonly by: "value" | "ratio";
@@ -12,7 +12,7 @@ export type Goal = {
 
 const lww = "active-active lww;";
 
-/** What "light enough to forget" means, figure by figure. */
+/** The project's performance targets. */
 export const goals: readonly Goal[] = [
   { bench: "server", metric: "capacity", by: "ratio", atLeast: 0.85 },
   { bench: "school", metric: "core", by: "value", atMost: 50 },
@@ -42,7 +42,7 @@ export const goals: readonly Goal[] = [
   { bench: "growth", metric: "digest after one write", notes: "100000 keys", by: "value", atMost: 30 },
 ];
 
-/** One line for a figure that was to come to something: met, or short by how much. */
+/** Reports whether a result met its goal, or by how much it missed. Empty if it has no goal. */
 export function judge(line: BenchLine): readonly string[] {
   const goal = goals.find(
     ({ bench, metric, notes = "" }) =>
@@ -58,7 +58,7 @@ export function judge(line: BenchLine): readonly string[] {
   return [short <= 0 ? `met: ${about}` : `short by ${short}: ${about}`];
 }
 
-/** A package that the product is held against, by its name and the version that is installed. */
+/** Name and installed version of a baseline package. */
 export function peer(name: string): string {
   const { version } = JSON.parse(readFileSync(`node_modules/${name}/package.json`, "utf8")) as {
     readonly version: string;

@@ -23,11 +23,11 @@ const busyKey = (durationMs: number): Script => ({
 });
 
 /**
- * What each command, and the Worker behind each page, takes for one, three and ten times the usual work: a cost per
- * piece of it that stays as it is means that time grows with the work.
+ * Runs each command and each page's Worker at 1, 3 and 10 times the usual workload. A constant cost per item means
+ * linear scaling.
  */
 export function growUses(): void {
-  // The first run compiles.
+  // JIT warm-up.
   runPlan(must(planned(busyKey(1000)), "a plan"));
   for (const times of [1, 3, 10]) {
     growRun(times);
@@ -57,7 +57,7 @@ function growRun(times: number): void {
   tell("/solo", () => createSoloRun(script).advance(script.durationMs));
 }
 
-/** Votes on one key, all of which a CRDT keeps: each picture of a class has them judged. */
+/** Cost of the metrics in each lab snapshot as increments accumulate on one CRDT counter. */
 function growVotes(times: number): void {
   const { traffic = [], ...script } = busyKey(10_000 * times);
   const votes = traffic.map((each) => ({ ...each, mix: { increment: 1 } }));

@@ -12,10 +12,8 @@ import { createLoopPod } from "./loop-pod";
 const value = "a value of twenty-six bytes";
 
 /**
- * How the cost of every command and page grows with its work (`growth-uses.ts`), and
- * how the cost of one write, and what is kept, grow with the sites, the keys and the operations. It works
- * on the stores of the sites themselves, since a pod has at most twelve and a site takes ten thousand keys
- * of its own: 48 stores, and a hundred thousand keys from twelve writers, are beyond any pod.
+ * Measures how commands and pages scale with their workload, and how write cost and storage scale with sites, keys
+ * and operations. It drives merge stores directly, because 48 sites and 100,000 keys exceed a pod's limits.
  */
 export async function benchGrowth(): Promise<void> {
   growUses();
@@ -55,7 +53,7 @@ const modes: Readonly<Record<string, ClusterPatch>> = {
   "active-active": { mode: "active-active" },
 };
 
-/** Messages and bytes as JSON that one write brings about in a pod of so many sites, coordination apart. */
+/** Messages and JSON bytes per write in a pod of `count` sites, excluding coordination. */
 function traffic(name: string, cluster: ClusterPatch, count: number): void {
   let [messages, bytes] = [0, 0];
   const ids = Array.from({ length: count }, (_, index) => `site${index}` as SiteId);
@@ -76,7 +74,7 @@ function traffic(name: string, cluster: ClusterPatch, count: number): void {
   emit({ ...line, metric: "bytes a write", value: round(bytes / 300, 0), unit: "B" });
 }
 
-/** Every site writes in turn, and every other one takes that in. Gives how many writes, and the last. */
+/** Sites write in turn and all others apply each write. Returns the write count and the last write. */
 function exchange(sites: number, rounds: number): { readonly writes: number; readonly last: ReplicatedOp } {
   const writers = Array.from({ length: sites }, (_, index) => writer(index));
   const made: ReplicatedOp[] = [];
@@ -105,7 +103,7 @@ function growSites(sites: number): void {
   emit({ ...line, metric: "messages a write", value: sites - 1, unit: "1" });
 }
 
-/** One site takes the keys of twelve writers in; then half of them are deleted. */
+/** One site applies the keys of twelve writers, then half of the keys are deleted. */
 function growKeys(keys: number): void {
   const writers = Array.from({ length: 12 }, (_, index) => writer(index));
   const reader = writer(12);

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import type { Page } from "@playwright/test";
 import { WebSocket } from "ws";
 
-/** MiB that a program holds once everything that can be thrown away is gone. */
+/** Returns the heap in use after garbage collection, in MiB. */
 export type Heap = () => Promise<number>;
 
 type Devtools = (method: "HeapProfiler.collectGarbage" | "Runtime.getHeapUsage") => Promise<object>;
@@ -12,14 +12,14 @@ export async function heapOfPage(page: Page): Promise<Heap> {
   return heapBy((method) => devtools.send(method));
 }
 
-/** Of a Node process that was started with `--inspect` on that port of this machine. */
+/** Measures a local Node process started with `--inspect` on `port`. */
 export async function heapOfNode(port: number): Promise<Heap & { readonly close: () => void }> {
   const [target] = (await (await fetch(`http://127.0.0.1:${port}/json/list`)).json()) as readonly {
     readonly webSocketDebuggerUrl: string;
   }[];
   const socket = new WebSocket(target?.webSocketDebuggerUrl ?? "");
   await once(socket, "open");
-  // One question at a time, so that the next message is its answer.
+  // Requests are sequential, so the next message is the response.
   const heap = heapBy(async (method) => {
     socket.send(JSON.stringify({ id: 1, method }));
     const [answer] = await once(socket, "message");
@@ -30,7 +30,7 @@ export async function heapOfNode(port: number): Promise<Heap & { readonly close:
 
 function heapBy(ask: Devtools): Heap {
   return async () => {
-    // What a first collection finishes, a second one takes.
+    // The second collection frees what the first one finalised.
     for (let n = 0; n < 2; n += 1) await ask("HeapProfiler.collectGarbage");
     return (await (ask("Runtime.getHeapUsage") as Promise<{ readonly usedSize: number }>)).usedSize / 2 ** 20;
   };

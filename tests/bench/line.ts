@@ -1,6 +1,6 @@
 import { print } from "../../lib/tools/print";
 
-/** One measured figure, printed as one JSON line. */
+/** One benchmark result, printed as a JSON line. */
 export type BenchLine = {
   readonly bench: string;
   readonly metric: string;
@@ -8,7 +8,7 @@ export type BenchLine = {
   readonly unit: string;
   readonly baseline?: number | null;
   readonly ratio?: number | null;
-  /** What the baseline is of, with its version. */
+  /** The baseline package and its version. */
   readonly peer?: string;
   readonly n: number;
   readonly notes?: string;
@@ -41,7 +41,7 @@ export function round(value: number | null, digits = 1): number | null {
   return value === null ? null : Number(value.toFixed(digits));
 }
 
-/** By processor time: other processes of the machine do not count. */
+/** Measures CPU time, which excludes other processes on the machine. */
 export function cpuMs(work: () => unknown): number {
   const before = process.cpuUsage();
   work();

@@ -9,21 +9,21 @@ import { type Heap, heapOfNode, heapOfPage } from "./heap";
 import { launch } from "./launch";
 import { emit, ratio, round } from "./line";
 
-/** What a script of a seat writes in a lesson of fifty minutes. */
+/** Writes by a scripted seat in a 50-minute lesson. */
 const writes = 20_000;
 const rounds = 8;
-/** By then every program has loaded what it needs, and its caches are full. */
+/** Rounds until all code is loaded and caches are full. */
 const settledAfter = 3;
-/** The server remembers no more than so many operations of a pod (`lib/GROWTH.md`), and fills up until then. */
+/** The server retains a bounded number of operations per pod (see GROWTH.md); its heap grows until this count. */
 const serverFullAfter = 2 * writesKept;
-/** Writes a second that the world's clients ask of the lab: fifty times those of a lesson. */
+/** Background writes per second: 50 times a lesson's rate. */
 const trafficPerSec = 200;
 
 type Seat = { readonly faultline: { put: (key: string, value: string) => Promise<{ status: string }> } };
 
 /**
- * Hours of a class in a few minutes: only its operations come faster. What a server keeps, it keeps lab by lab, and
- * every bound of that is a count, so the class goes on until the server has been beyond the highest for a while.
+ * Looks for memory leaks by running hours of a class's operations in minutes. The server's retention limits are all
+ * per-lab counts, so the run continues well past the highest.
  */
 export async function benchLong(): Promise<void> {
   const inspected = await freePort();
@@ -45,7 +45,7 @@ export async function benchLong(): Promise<void> {
     const heaps = { console: await heapOfPage(watching), seat: await heapOfPage(page) };
     const found: Record<string, number>[] = [];
     while (found.length < rounds) {
-      // A copy that was away comes back: pages tell of it, and the leader sends it what it lacks.
+      // Isolating and healing the replica exercises incident reporting and catch-up.
       await command(server, lab, { do: "isolate", site: copy });
       await write(page, writes / rounds / 2);
       await command(server, lab, { do: "heal" });
@@ -83,17 +83,17 @@ async function look(heaps: Readonly<Record<string, Heap>>): Promise<Record<strin
   return found;
 }
 
-/** Writes until so many are saved, some at once. */
+/** Writes concurrently until `count` writes are acknowledged. */
 async function write(page: Page, count: number): Promise<void> {
   await page.evaluate(async (most) => {
     const { faultline } = window as unknown as Seat;
     let saved = 0;
-    // Anonymous, because the loader names functions by a helper that a page does not have.
+    // Anonymous, because tsx wraps named functions in a `__name` call that is undefined in the page.
     const writers = Array.from({ length: 16 }, async () => {
       while (saved < most) {
         const { status } = await faultline.put(`k${saved % 100}`, `value ${saved} of a seat that writes`);
         if (status === "ok") saved += 1;
-        // Who asks again at once leaves the page no time for its heartbeats, and is refused for ever.
+        // Back off: immediate retries starve the heartbeats, so writes would be rejected indefinitely.
         else await new Promise((resolve) => setTimeout(resolve, 50));
       }
     });

@@ -16,18 +16,17 @@ import { resolveCluster } from "../../lib/scenario/cluster";
 import { createSchedule, type Schedule } from "../../lib/sim/schedule";
 
 /**
- * A pod in one process, with nothing between its machines: messages arrive and disks commit at once, in
- * the order in which they were sent; time passes only when `wait` says so. It must cost little beside the
- * sites that it measures.
+ * An in-process pod with minimal overhead. Messages and disk commits complete instantly and in order; time advances
+ * only in `wait`.
  */
 export type LoopPod = {
-  /** Gives an operation of the one session to a site and carries out all that follows; null while it has no answer. */
+  /** Submits an operation and runs until idle. Returns null if it is still pending. */
   readonly ask: (site: SiteId, op: Operation, context?: "held") => Outcome | null;
   readonly wait: (ms: number) => void;
-  /** The site that reigns, or any where every site does. */
+  /** The primary, or the first site if all accept writes. */
   readonly primary: () => SiteId;
   readonly engine: (site: SiteId) => Engine;
-  /** Tells both that the link between them came up, or went down. */
+  /** Notifies both sites that their link is up or down. */
   readonly link: (a: SiteId, b: SiteId, up: boolean) => void;
   /** Inputs that engines have handled so far. */
   readonly steps: () => number;
@@ -36,15 +35,15 @@ export type LoopPod = {
 const session = "bench" as SessionId;
 const nothing = () => undefined;
 
-/** What else may lie between the sites of a pod, and who looks on. */
+/** Optional overrides for the scheduler, network and trace. */
 export type LoopSurroundings = {
   readonly schedule: Schedule;
-  /** Takes a message to the other end: calls `arrive` when it is there, or never. */
+  /** Calls `arrive` to deliver the message, or drops it. */
   readonly wire: (from: SiteId, to: SiteId, message: SiteMessage, arrive: () => void) => void;
   readonly record: (site: SiteId, event: TraceBody) => void;
 };
 
-/** `carry` is what a message goes through on its way: sharing objects, or text as over a wire. */
+/** `transport` transforms each message in transit, for example by serialising it. By default objects are shared. */
 export function createLoopPod(
   sites: readonly SiteId[],
   patch: ClusterPatch,

@@ -6,16 +6,16 @@ import { measuredClusters, startPod } from "./clusters";
 
 const operations = 100_000;
 
-/** Runs the work of one kind of cluster and gives back the engines of its primary and of a replica. */
+/** Runs the workload on the named cluster and returns the engines of its primary and one replica. */
 function workedEngines(name: string): Map<string, Engine> {
   const kind = must(
     measuredClusters.find((each) => each.name === name),
     "a kind of cluster",
   );
-  // Through text, as over a wire: two sites share nothing.
+  // Serialise messages so that sites share no objects.
   const pod = startPod(kind, (message) => JSON.parse(JSON.stringify(message)));
   const site = pod.primary();
-  // Every key is read and then written: what nobody has read, some merge rules would keep side by side.
+  // Read before writing: under some merge rules blind writes accumulate siblings.
   for (let i = 0; i < operations; i += 1) {
     const key = `key-${(i >> 1) % limits.keysPerSite}`;
     const value = `value ${i} of a key that holds as much as a short sentence does.`;
@@ -34,7 +34,9 @@ function heap(): number {
   return process.memoryUsage().heapUsed;
 }
 
-/** What people look at is kept by the engine. In a frame of its own, so that none stays behind in this one. */
+/**
+ * Fills each engine's snapshot cache. A separate function, so that no reference remains in the caller's stack frame.
+ */
 function lookAt(engines: ReadonlyMap<string, Engine>): void {
   for (const engine of engines.values()) engine.snapshot();
 }

@@ -4,13 +4,13 @@ import { promisify } from "node:util";
 import { measuredClusters } from "./clusters";
 import { emit, round } from "./line";
 
-/** What a site may hold after that many operations. */
+/** Heap budget per site. */
 const mostMiB = 64;
 const work = fileURLToPath(new URL("memory-work.ts", import.meta.url));
 
 /**
- * The heap of one site's engine after 100,000 operations on 10,000 keys: what is given back when the
- * engine alone is let go of, in a process of its own, after garbage collection.
+ * Retained heap of one engine after 100,000 operations on 10,000 keys: the memory freed by releasing it, measured in
+ * a separate process after garbage collection.
  */
 export async function benchMemory(): Promise<void> {
   for (const { name } of measuredClusters) {

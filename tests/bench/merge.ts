@@ -15,7 +15,7 @@ const writes = 3000;
 const rounds = 5;
 const keys = 500;
 
-/** One kind of work: the `i`th operation, and the same thing done to a bare Yjs document. */
+/** The `i`th operation of a workload, and its equivalent on a bare Yjs document. */
 type Work = {
   readonly name: string;
   readonly op: (i: number) => Operation;
@@ -41,8 +41,8 @@ const works: readonly Work[] = [
 ];
 
 /**
- * What a write costs the three sites of an active-active pod in one process, under each merge rule; for
- * `crdt` beside three bare Yjs documents that tell each other the same edits.
+ * Write throughput of an in-process, three-site active-active pod under each merge rule. The baseline for `crdt` is
+ * three bare Yjs documents exchanging the same edits.
  */
 export async function benchMerge(): Promise<void> {
   for (const work of works) {
@@ -62,7 +62,9 @@ export async function benchMerge(): Promise<void> {
   await benchFunctions();
 }
 
-/** Bytes as JSON, and messages, that one write brings about: the same whichever rule serves, for all travel together. */
+/**
+ * Messages and JSON bytes per write. Independent of the active rule, because a write carries the data for every rule.
+ */
 function measureTraffic(work: Work): void {
   let [messages, bytes] = [0, 0];
   const write = podWriter(work, "lww", (message) => {
@@ -88,7 +90,7 @@ function ruleWriter({ op }: Work): (i: number) => void {
   };
 }
 
-/** Its clients have read what they replace: blind ones would only pile siblings up. */
+/** Writes with the site's causal context, because blind writes would accumulate siblings. */
 function podWriter({ op }: Work, merge: MergeRule, carry: <T>(message: T) => T): (i: number) => void {
   const pod = createLoopPod(sites, { mode: "active-active", merge }, carry);
   return (i) => {
@@ -112,7 +114,7 @@ function bareWriter({ bare }: Work): (i: number) => void {
   };
 }
 
-/** The median of a few fresh writers, by processor time: other processes of the machine count little. */
+/** Median writes per CPU second over several fresh writers. */
 function perSecond(writer: () => (i: number) => void): number {
   const runs = Array.from({ length: rounds }, () => {
     const write = writer();

@@ -5,10 +5,10 @@ import { launch } from "./launch";
 import { emit, quantile, ratio, round } from "./line";
 
 const sizes = [2, 5, 12] as const;
-/** Each size is tried for so long, and three times at least. */
+/** Time spent on each size, subject to `minTries`. */
 const spanMs = 30_000;
 const leastTries = 3;
-/** Longer than this and the mesh counts as wedged: a whole one takes a fifth of a second a tab at most. */
+/** After this the mesh counts as stuck. A healthy one needs at most 200 ms per tab. */
 const patienceMs = (size: number) => 1_000 * size;
 
 type MeshWindow = {
@@ -35,7 +35,7 @@ function joiners(pages: BenchPages): Readonly<Record<"ours" | "stock", Joiner>> 
   };
 }
 
-/** All tabs are open; they start together. Ms until the last one has all its links, null when wedged. */
+/** Joins all tabs at once. Returns the ms until all are fully connected, or null on timeout. */
 async function oneTry(
   browser: Browser,
   url: string,
@@ -63,7 +63,7 @@ export async function benchMesh(): Promise<void> {
       const times: Record<"ours" | "stock", (number | null)[]> = { ours: [], stock: [] };
       const until = Date.now() + spanMs;
       for (let n = 0; n < leastTries || Date.now() < until; n += 1) {
-        // Alternating, so that both meet the same machine.
+        // Alternate so that both see the same machine load.
         times.ours.push(await oneTry(browser, pages.url(ours.page), ours, size, `${size}-${n}`));
         times.stock.push(await oneTry(browser, pages.url(stock.page), stock, size, `${size}-${n}`));
       }

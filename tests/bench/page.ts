@@ -15,7 +15,7 @@ type BenchWindow = {
   };
 };
 
-/** The downloads of a lone seat: those that the HTML names, all until it has acknowledged a write, and all there are. */
+/** A single seat's cumulative downloads at each of the `stages`. */
 async function downloadsOf(server: LabServer, browser: Browser, preset: string) {
   const lab = await createLab(server, { preset, sites: 1 });
   const url = `${server.origin}/lab/${lab.code}`;
@@ -31,14 +31,14 @@ async function downloadsOf(server: LabServer, browser: Browser, preset: string) 
       preloaded: response.url() === url || html.includes(path),
     });
     const download = response.body().then(weigh);
-    // One that comes when all is measured goes with its page.
+    // A late response rejects when the page closes.
     download.catch(() => undefined);
     downloads.set(path, download);
   });
   await page.goto(url, { waitUntil: "load" });
   await siteOf(page);
   const untilRunning = await soFar();
-  // A write that is refused would bring the words of its refusal along.
+  // Wait for the role: a rejected write would lazy-load the error messages.
   await page.waitForFunction(() => (window as unknown as BenchWindow).faultline.state().role === "primary");
   const { status } = await page.evaluate(() => (window as unknown as BenchWindow).faultline.put("x", "A"));
   if (status !== "ok") throw new Error(`the write came to ${status}`);

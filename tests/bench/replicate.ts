@@ -7,12 +7,12 @@ import { peer } from "./goals";
 import { launch } from "./launch";
 import { emit, quantile, round } from "./line";
 
-/** A machine's pace drifts by a fifth within a minute: a ratio is the median of so many pairs. */
+/** Machine speed drifts by 20% within a minute, so each ratio is the median of this many paired runs. */
 const rounds = 3;
 const roundTrips = 300;
 const warmRoundTrips = 1_000;
 const writes = 10_000;
-/** Written before the clock starts, by the product and by the baseline: a page's first writes compile its code. */
+/** Untimed writes for JIT warm-up, in both the product and the baseline. */
 const warmUp = 5_000;
 const outstanding = 64;
 const value = "x".repeat(100);
@@ -56,7 +56,7 @@ function sequential(page: Page, count: number): Promise<number[]> {
   );
 }
 
-/** `count` writes with a window of open ones; resolves with the wall time at which it began. */
+/** Pipelines `count` writes. Resolves with the wall times of the start and the last acknowledgement. */
 function flood(page: Page, count: number): Promise<{ beganAt: number; ackedAt: number }> {
   return page.evaluate(
     async ([n, text, width]) => {
@@ -86,7 +86,7 @@ function floodArrived(tab: Tab, count: number): Promise<number> {
     const { faultline } = window as unknown as {
       faultline: { state: () => { keys: Record<string, unknown> } };
     };
-    // A look at the whole state is work for the tab itself; 50 ms are a hundredth of what is timed.
+    // Polling the state loads the tab; 50 ms is about 1% of the measured time.
     while (faultline.state().keys.done !== String(n)) await new Promise((resolve) => setTimeout(resolve, 50));
     return Date.now();
   }, count);
@@ -130,7 +130,7 @@ function measure(page: Page, what: "measure" | "measureCommits" | "measureDurabl
   );
 }
 
-/** Medians of what nobody can be faster than, in ms. */
+/** Median latencies of the bare browser primitives, in ms. */
 async function floors(pages: BenchPages, browser: Browser) {
   const durable = await echoPair(pages, browser, "serveDurably");
   const twoDisks = median(await measure(durable, "measureDurable"));
@@ -193,7 +193,7 @@ async function productRoundTrip(server: LabServer, browser: Browser): Promise<nu
   return median(samples);
 }
 
-/** One of everything, each right beside what it is held against. */
+/** Takes each measurement once, back to back with its baseline. */
 async function measureRound(server: LabServer, pages: BenchPages, browser: Browser) {
   const ours = await productRoundTrip(server, browser);
   const bare = await floors(pages, browser);

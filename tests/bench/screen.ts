@@ -6,7 +6,7 @@ import { emit, quantile, ratio, round } from "./line";
 const limitMs = 20;
 const seconds = 15;
 
-/** How smoothly the projector draws 40 cities that save 300 votes a second while the room is cut and healed. */
+/** Projector frame times with 40 cities and 300 votes per second, through partition and healing. */
 export async function benchScreen(): Promise<void> {
   const [gallery, browser] = [await serveGallery(), await launch()];
   try {

@@ -20,13 +20,13 @@ import { type Load, load } from "./server/load";
 import type { Ticket } from "./server/tab";
 
 const bareScript = fileURLToPath(new URL("./server/bare-server.ts", import.meta.url));
-/** Enough to fill half a core: of a server that hardly has anything to do it says little what it could carry. */
+/** Loads about half a core: capacity cannot be extrapolated from a nearly idle server. */
 const capacity = { labs: 15, seatsPerLab: 40, measureMs: 10_000 };
 const school = { labs: 25, seatsPerLab: 40, measureMs: 20_000 };
 const cutClass = { labs: 1, seatsPerLab: 40, preset: "yjs", measureMs: 10_000 };
-/** Operations a second that the world's clients ask of each lab. */
+/** Background operations per second in each lab. */
 const trafficPerSec = 4;
-/** As `npm start` runs the server; the baseline gets as much room for its garbage. */
+/** Matches `npm start`. The baseline gets the same young generation size. */
 const nodeOptions = "--max-semi-space-size=64";
 
 type School = {
@@ -35,7 +35,7 @@ type School = {
   readonly joinMs: number;
 };
 
-/** The lab's server beside a bare Socket.IO server with the same messages. */
+/** Compares the lab server with a bare Socket.IO server under the same messages. */
 export async function benchServer(): Promise<void> {
   const ours = await withServer(async (server) => {
     const { tickets } = await fill([server], capacity);
@@ -46,8 +46,8 @@ export async function benchServer(): Promise<void> {
 }
 
 /**
- * A thousand seats at the pace of a lesson: what they take of a core, how late heartbeats are, who is slandered. A share
- * of a core is the machine's as much as ours, so bare Socket.IO carries the same school afterwards.
+ * CPU use, heartbeat latency and false failure detections for 1,000 seats at a lesson's pace. CPU use depends on the
+ * machine, so bare Socket.IO then serves the same load.
  */
 export async function benchSchool(): Promise<void> {
   const { tickets, ours, verdicts } = await withServer(async (server) => {
@@ -61,7 +61,7 @@ export async function benchSchool(): Promise<void> {
   tellSchool(ours, await loadBare(tickets, ours), verdicts);
 }
 
-/** The hardest moment of a lesson: forty cities that all write, cut in two, with the teacher's console open. */
+/** A lesson's peak load: 40 active-active cities, partitioned in half, with the console open. */
 export async function benchCutClass(): Promise<void> {
   await withServer(async (server) => {
     const { labs, tickets } = await fill([server], cutClass);
@@ -80,7 +80,7 @@ export async function benchCutClass(): Promise<void> {
   });
 }
 
-/** The program that people start, as `npm start`, the container and the service do. */
+/** Runs `work` against the production server. */
 async function withServer<T>(work: (server: At) => Promise<T>): Promise<T> {
   const server = await startLabServer({
     ...{ HOST: "127.0.0.1", LABS_PER_HOUR: "1000" },
@@ -93,7 +93,7 @@ async function withServer<T>(work: (server: At) => Promise<T>): Promise<T> {
   }
 }
 
-/** Makes labs and gives their seats away, each lab at the next server. */
+/** Creates labs round-robin across the servers and claims all their seats. */
 export async function fill(
   servers: readonly At[],
   {
@@ -184,7 +184,7 @@ function tellSchool(ours: Load, plain: Load, verdicts: readonly string[]): void 
   });
 }
 
-/** Why the coordinator called sites dead, asleep or suspect since the class was there: a console that opens late is told. */
+/** The coordinator's dead, asleep and suspect verdicts, from the timeline sent to a newly connected console. */
 async function verdictsOn(server: At, { code, key }: Created): Promise<readonly string[]> {
   let hear = (_: { readonly events: readonly TraceEvent[] }): void => {};
   const told = new Promise<{ readonly events: readonly TraceEvent[] }>((resolve) => {

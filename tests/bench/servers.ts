@@ -15,12 +15,12 @@ const seatsPerLab = 12;
 const measureMs = 10_000;
 const manyServers = 3;
 const warmUpMs = 5_000;
-/** As fast as a seat may beat: enough answers to tell a tenth of a millisecond. */
+/** The shortest heartbeat interval allowed, giving enough samples to resolve 0.1 ms. */
 const quickBeatMs = 50;
 
 /**
- * Three servers on one Redis beside one without, each with as many seats a server; once with a balancer that goes by the
- * lab's code, as the example does, and once with the worst there is: it sends two tabs of three to the wrong server.
+ * Compares three servers sharing Redis with one standalone server, at equal seats per server. Runs with routing by
+ * lab code, then with round-robin, which sends two tabs in three to the wrong server.
  */
 export async function benchServers(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), "faultline-bench-"));
@@ -66,7 +66,7 @@ export async function benchServers(): Promise<void> {
 
 async function carry(servers: readonly ServerProcess[], balancer: "by code" | "in turn"): Promise<Load> {
   const { labs, tickets } = await fill(servers, { labs: labsPerServer * servers.length, seatsPerLab });
-  // Tabs come to the servers in turn; a lab belongs to the server that was asked for it first.
+  // Tabs connect round-robin; a lab is owned by the first server to receive a request for it.
   const seats = Array.from({ length: seatsPerLab }, (_, n) => n);
   const oneOfEach = seats.flatMap((n) => labs.map((_, lab) => tickets[lab * seatsPerLab + n] as Ticket));
   return load(
@@ -76,7 +76,7 @@ async function carry(servers: readonly ServerProcess[], balancer: "by code" | "i
   );
 }
 
-/** Half of the answer times of a tab at its lab's own server, and of its neighbour that came to another. */
+/** Median heartbeat latency on the lab's own server, and when proxied through another. */
 async function comparePaths(servers: readonly ServerProcess[]): Promise<readonly (number | null)[]> {
   const { tickets } = await fill(servers.slice(0, 1), { labs: 1, seatsPerLab: 2 });
   const tallies = [emptyTally(), emptyTally()];
@@ -93,7 +93,7 @@ async function comparePaths(servers: readonly ServerProcess[]): Promise<readonly
 }
 
 function tell(alone: Load, many: Load, balancer: string): void {
-  // By what seats say and hear: on a machine that is short of time they say less.
+  // Normalise by message count, because seats send less on an overloaded machine.
   const [one, each] = [alone, many].map(({ cpuSeconds, messages }) => (1e6 * cpuSeconds) / messages) as [
     number,
     number,

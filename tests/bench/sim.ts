@@ -7,7 +7,7 @@ import { swarmScenario } from "../../lib/tools/swarm/swarm";
 import { cpuMs, emit, ratio, round } from "./line";
 
 const seeds = 300;
-/** Ten thousand seeds run for minutes, so what the compiler takes in the first seconds is no part of the pace. */
+/** JIT warm-up is excluded, because real runs of 10,000 seeds last minutes. */
 const warmMs = 5_000;
 const watch = { detail: "outline", checks: [] } as const;
 const modes = ["single", "async", "consensus", "quorum R+W>N", "active-active lww"].map((name) =>
@@ -17,7 +17,7 @@ const modes = ["single", "async", "consensus", "quorum R+W>N", "active-active lw
   ),
 );
 
-/** Seeds a second of every mode, each with its report, and events a second beside a bare loop of as many. */
+/** Seeds per second in each mode, including reports, and events per second against a bare event loop. */
 export async function benchSim(): Promise<void> {
   for (const row of modes) {
     const plans = Array.from({ length: seeds }, (_, seed) => {
@@ -60,7 +60,7 @@ function warm(plans: readonly Plan[]): void {
     runPlan(must(plans[i % plans.length], "some plans"), watch);
 }
 
-/** The same binary heap, as full at its fullest, whose events do nothing but ask for the next one. */
+/** Baseline: the same binary heap at its peak size, with events that only schedule the next one. */
 function bareLoop(events: number, pending: number): void {
   const heap = createHeap<{ readonly at: number; readonly order: number; readonly run: () => void }>(
     (a, b) => a.at < b.at || (a.at === b.at && a.order < b.order),

@@ -32,7 +32,7 @@ const places = [
   ...["lima", "london", "virginia", "oregon", "osaka", "delhi"],
 ];
 
-/** Twelve sites that say some two hundred things a second to each other. */
+/** Twelve sites exchanging about 200 messages per second. */
 const busy: Script = {
   ...{ name: "Twelve cities", seed: 1, durationMs: 1, sites: places, cluster: { preset: "postgres-async" } },
   network: { delayMs: "geographic" },
@@ -42,7 +42,7 @@ const busy: Script = {
   })),
 };
 
-/** `/solo` as somebody meets it who opens it in a browser: from the files that `npm run export` writes. */
+/** Measures `/solo` in a browser, served from the static export. */
 export async function benchSolo(): Promise<void> {
   longDiagram();
   const folder = mkdtempSync(join(tmpdir(), "faultline-bench-"));
@@ -61,7 +61,7 @@ export async function benchSolo(): Promise<void> {
   }
 }
 
-/** A hundred thousand events, and how long one piece of them takes to be found: each drag of the finger asks for one. */
+/** Time to query one window of a 100,000-event space-time diagram, as each drag does. */
 function longDiagram(): void {
   const run = createSoloRun(busy);
   for (let ms = 10_000; run.events().length < 100_000 && ms <= 600_000; ms += 10_000) run.advance(ms);
@@ -105,8 +105,8 @@ async function firstPicture(browser: Browser, address: string): Promise<void> {
 const openings = 5;
 
 /**
- * By the page's own clock, from the request to the end of the frame that shows a leader. Looked for from outside it
- * was found up to half a second late, by a search that took the slowed page's time.
+ * Time from the request to the first frame with a primary, on a throttled CPU. Measured inside the page, because
+ * external polling adds up to 500 ms.
  */
 async function openSlowed(browser: Browser, address: string): Promise<number> {
   const page = await browser.newPage();
@@ -127,7 +127,7 @@ async function openSlowed(browser: Browser, address: string): Promise<number> {
   return ms;
 }
 
-/** Any moment of a minute, and the same half minute under every system. */
+/** Times seeking within a one-minute run, and replaying 30 s under every preset. */
 async function moments(browser: Browser, address: string): Promise<void> {
   const page = await browser.newPage();
   await page.goto(address);

@@ -6,7 +6,7 @@ import { createSchedule } from "../../lib/sim/schedule";
 import { emit, quantile, round } from "./line";
 import { createLoopPod } from "./loop-pod";
 
-/** A full class on one slow access point: what it carries in all, and the airtime that each frame costs besides. */
+/** A full class on one slow access point, modelled by its total bandwidth and per-frame overhead. */
 const seats = cities.slice(0, limits.sitesPerPod).map(({ id }) => id);
 const bitsPerMs = 20_000;
 const frameMs = 0.1;
@@ -14,7 +14,7 @@ const frameMs = 0.1;
 const queueMs = 1000;
 const writesPerSec = 5;
 const spanMs = 10_000;
-/** After a cut: longer than this, and the class has gone on to something else. */
+/** How long to wait for convergence after a partition. */
 const patienceMs = 30_000;
 
 /** What the observer's stamp adds to a message once every site is in it. */
@@ -64,7 +64,7 @@ function createClass() {
     },
   });
 
-  /** What happened since the last call. */
+  /** Returns and resets the counters. */
   function take() {
     const taken = tally;
     tally = nothingYet();
@@ -88,7 +88,7 @@ function createClass() {
   return { wait: pod.wait, take, write, setCut, nowMs: schedule.nowMs };
 }
 
-/** Traffic of a class of forty, and how long news takes in it: while it writes, and after half was cut off from half. */
+/** Traffic and propagation delay for 40 seats: idle, writing, and after an even partition heals. */
 export async function benchWifi(): Promise<void> {
   const room = createClass();
   const writes = (writesPerSec * spanMs) / 1000;

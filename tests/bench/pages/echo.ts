@@ -1,4 +1,4 @@
-/** The floor under every figure: bare data channels between two tabs, and a bare IndexedDB commit. */
+/** Lower bounds for latency: a bare data channel between two tabs, and a bare IndexedDB commit. */
 const stunUrl = new URLSearchParams(location.search).get("stun");
 const config = { iceServers: stunUrl === null ? [] : [{ urls: stunUrl }] };
 const connection = new RTCPeerConnection(config);
@@ -30,7 +30,7 @@ async function roundTrip(payload: string): Promise<number> {
   return performance.now() - startedAt;
 }
 
-/** The same with a disk at each end: this one commits meanwhile, the other before it answers. */
+/** A round trip with a commit at each end: concurrently here, and before the reply there. */
 async function durableRoundTrip(store: IDBDatabase, payload: string): Promise<number> {
   const startedAt = performance.now();
   const answer = answered();

@@ -4,10 +4,7 @@ import { makeAhead } from "@/lib/net/rtc-path";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { Signal } from "@/lib/protocol/lab/wire";
 
-/**
- * The product's mesh alone in a tab, without its relay, so that "connected" means direct. Sizes
- * above a pod's twelve sites exist here only.
- */
+/** Runs the product's mesh on its own, without the relay, so that "connected" means a direct link. */
 const query = new URLSearchParams(location.search);
 const stunUrl = query.get("stun");
 const signalling = query.get("signalling") ?? location.origin;

@@ -5,9 +5,8 @@ import { Server, type Socket } from "socket.io";
 import { relayParser } from "../../../lib/net/relay-parser";
 import { planes, type RelayedFrame, socketPath } from "../../../lib/protocol/lab/wire";
 
-// What Socket.IO alone can do: it takes the messages that the lab's server takes, answers them as briefly, passes frames
-// on, sends each lab as much news as that did (so many a second, of so many bytes), and thinks nothing. Its own process, so that its
-// processor time is its alone.
+// Baseline Socket.IO server without application logic. It answers the same messages as the lab server, relays frames
+// and broadcasts updates at the given rate and size. It runs in its own process to isolate its CPU time.
 const [newsPerSec = 0, newsBytes = 0] = process.argv.slice(2).map(Number);
 const delay = monitorEventLoopDelay({ resolution: 10 });
 delay.enable();
@@ -22,7 +21,7 @@ const io = new Server(http, {
   ...{ pingInterval: 3000, pingTimeout: 4000 },
 });
 const coordination = io.of(planes.coordination);
-/** Who leads each lab: a leader writes to its copies, which is most of what a class says. */
+/** Each lab's primary, whose replication makes up most of the traffic. */
 const leaders = new Map<string, string>();
 const viewOf = (code: string) => ({ type: "view", view: { primary: leaders.get(code) ?? null } });
 coordination.on("connection", (socket) => {

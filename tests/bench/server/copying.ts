@@ -6,10 +6,10 @@ import { createRecorder, type Recorder } from "../../../lib/runtime/recorder";
 import type { ShippingOptions } from "../../../lib/runtime/shipping";
 import { createServerClock } from "../../../server/clock";
 
-/** The leader of each class writes this often, and everybody copies it. */
+/** Interval between each primary's writes. */
 export const writeEveryMs = 500;
 
-/** What a site records while the leader's log is copied, without an engine that would copy it. */
+/** Generates the trace events of log replication without running an engine. */
 export type Copying = Pick<Recorder, "stored" | "close"> & {
   /** Records the writes that are due. */
   readonly goOn: (view: View) => void;
@@ -17,7 +17,7 @@ export type Copying = Pick<Recorder, "stored" | "close"> & {
 
 const timing = createServerClock();
 
-/** The recorder is that of every tab, so the trace has its true size. */
+/** Uses the production recorder, so the trace has a realistic size. */
 export function createCopying(
   site: SiteId,
   pod: readonly SiteId[],
@@ -43,7 +43,7 @@ export function createCopying(
     for (const from of others) recorder.received(from, ackOf(site), stampOf(pod, lsn));
   }
 
-  /** Where nobody leads, the messages are those by which sites compare notes. */
+  /** Without a primary, these messages stand in for anti-entropy. */
   function follow({ primary, epoch }: View): void {
     const from = primary ?? others[0] ?? site;
     recorder.received(from, appendOf(from), stampOf(pod, lsn));
@@ -68,7 +68,7 @@ export function createCopying(
   };
 }
 
-/** The sizes of the two letters of a write, as the codec of the tabs makes them. */
+/** Encoded sizes of a write's append and ack messages. */
 export function letterBytes(leader: SiteId, pod: readonly SiteId[]): { append: number; ack: number } {
   const sizeOf = (m: SiteMessage) => {
     const frame = byteCodec.encode({ m, t: stampOf(pod, 1000) });
@@ -79,7 +79,7 @@ export function letterBytes(leader: SiteId, pod: readonly SiteId[]): { append: n
 
 const entryBytes = 150;
 
-/** By the wall clock, so that the tabs of a class agree on it in whichever process they are. */
+/** Derived from the wall clock, so that tabs in different processes agree. */
 function dueLsn(): number {
   return Math.floor(Date.now() / writeEveryMs) % 10_000_000;
 }

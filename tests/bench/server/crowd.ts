@@ -5,8 +5,8 @@ export type CrowdOrder = {
   readonly heartbeatMs: number;
 };
 
-// The tabs of a school in a process of their own: their processor time is not the server's, and the few tabs whose
-// heartbeats are measured do not wait behind theirs. It is told where they sit; asked again, it says what they counted.
+// Load generator process. It hosts most tabs, so that they neither count towards the server's CPU time nor delay the
+// tabs whose heartbeats are measured. An order opens tabs; "count" returns and resets the counters.
 const tally = emptyTally();
 const atOnce = 20;
 

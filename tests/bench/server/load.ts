@@ -6,13 +6,13 @@ import { fileURLToPath } from "node:url";
 import type { CrowdOrder } from "./crowd";
 import { emptyTally, openTab, type Tally, type Ticket } from "./tab";
 
-/** What a server did for its classes while it was measured. */
+/** The measurements of one load test. */
 export type Load = Tally & {
   readonly seconds: number;
   readonly cpuSeconds: number;
-  /** The longest for which the server answered nobody: what of a late heartbeat is its own doing. */
+  /** The server's longest event loop delay. */
   readonly longestMs: number;
-  /** What 95 of 100 heartbeats at most owe to the process that measures them: it was late itself. Part of what it measured. */
+  /** The measuring process's own p95 event loop delay, which is included in the heartbeat latencies. */
   readonly ownDelayMs: number;
   /** From opening the first tab until the last was connected on every plane. */
   readonly joinMs: number;
@@ -24,8 +24,8 @@ const lookEveryMs = 2;
 const crowdScript = fileURLToPath(new URL("./crowd.ts", import.meta.url));
 
 /**
- * Fills servers with tabs, each in its turn, and, once they have settled, counts for a while. One tab of each lab sits in
- * this process, which does little else: its heartbeats are the ones that are measured. `whileThere` looks before they leave.
+ * Connects tabs round-robin, lets them settle, then measures. One tab per lab runs in this mostly idle process and
+ * supplies the heartbeat latencies. `beforeDisconnect` runs while the tabs are still connected.
  */
 export async function load(
   origins: readonly string[],
@@ -74,7 +74,7 @@ export async function load(
   };
 }
 
-/** The processor time of all, and the longest silence of any. */
+/** Total CPU time and maximum event loop delay across the servers. */
 async function metricsOf(origins: readonly string[]): Promise<Pick<Load, "cpuSeconds" | "longestMs">> {
   const texts = await Promise.all(origins.map(async (origin) => (await fetch(`${origin}/metrics`)).text()));
   const read = (name: string) =>

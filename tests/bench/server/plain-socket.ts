@@ -3,9 +3,9 @@ import { setTimeout as pause } from "node:timers/promises";
 import { WebSocket } from "ws";
 import { socketPath } from "../../../lib/protocol/lab/wire";
 
-/** One Socket.IO connection as it is on the wire: text and bytes, and its packets' types in front. */
+/** A Socket.IO connection that exchanges raw, type-prefixed packets. */
 export type PlainSocket = {
-  /** Proves who this is on a plane; resolves once the server has taken it. */
+  /** Authenticates on a namespace and resolves once accepted. */
   readonly join: (plane: string, auth: object) => Promise<void>;
   readonly send: (packet: string | Uint8Array) => void;
   readonly close: () => void;
@@ -14,8 +14,8 @@ export type PlainSocket = {
 const retryMs = 500;
 
 /**
- * Socket.IO's client costs as much for a message as its server does. A thousand of them beside the server that is
- * measured would be measured themselves, so this one knows only the packets that a tab of a lesson sends and gets.
+ * A minimal Socket.IO client that handles only the packets a seat uses. The real client costs as much per message as
+ * the server, so a thousand of them would distort the measurement.
  */
 export async function openPlainSocket(
   origin: string,
@@ -28,7 +28,7 @@ export async function openPlainSocket(
   );
   let isClosed = false;
   socket.on("message", (data: Buffer, isBinary: boolean) => {
-    // "2" is a ping; "40/plane" takes a tab in, "44/plane" turns it away.
+    // "2" is a ping, "40/plane" is CONNECT and "44/plane" is CONNECT_ERROR.
     if (data.length === 1) socket.send("3");
     else if (!isBinary && data[0] === fourth && (data[1] === taken || data[1] === refused)) {
       const answer = data.toString();
@@ -55,7 +55,7 @@ export async function openPlainSocket(
 
 const [fourth, taken, refused] = [..."404"].map((digit) => digit.charCodeAt(0));
 
-/** As a page does, it tries again where a busy server has not answered. */
+/** Retries until a busy server responds, as a page does. */
 async function connect(url: string): Promise<WebSocket> {
   for (;;) {
     const socket = new WebSocket(url, { perMessageDeflate: false });

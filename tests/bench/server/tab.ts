@@ -13,18 +13,18 @@ import { whyRelayed } from "../../../server/pod/pod";
 import { type Copying, createCopying, letterBytes, writeEveryMs } from "./copying";
 import { openPlainSocket } from "./plain-socket";
 
-/** A seat to sit on: its proof, its site, and the sites of its pod. */
+/** A claimed seat: its credentials, its site and its pod's members. */
 export type Ticket = {
   readonly auth: { readonly code: string; readonly incarnation: number };
   readonly site: string;
   readonly pod: readonly string[];
 };
 
-/** What went to these tabs and from them since it was last emptied. */
+/** Traffic in both directions since the last reset. */
 export type Tally = {
   /** Each frame counts as one, however many travel together. */
   messages: number;
-  /** Pictures and timelines among them, and their size. */
+  /** How many of the messages were snapshots or timelines. */
   news: number;
   newsBytes: number;
   /** From sending a heartbeat to its answer. */
@@ -36,12 +36,12 @@ export function emptyTally(): Tally {
 }
 
 const encoder = new RelayEncoder();
-/** What keeps a link company. */
+/** A keep-alive frame. */
 const probe = new Uint8Array(29);
 
 /**
- * A tab without an engine and without eyes: on the wire it does what a page does in a lesson, at the same pace and in
- * the same sizes. What a page would draw it counts and leaves unread, so that a thousand find room beside the server.
+ * A fake tab without engine or UI that reproduces a seat's message rates and sizes. It counts snapshots without
+ * parsing them, so that a thousand tabs fit on the server's machine.
  */
 export async function openTab(
   origin: string,
@@ -111,13 +111,13 @@ export async function openTab(
     send(`42${planes.control},1${JSON.stringify(["trace", "pod-1", ...batch])}`);
   }
 
-  /** The first answer says where the trace goes on. */
+  /** The first acknowledgement gives the event number at which the trace resumes. */
   function onStored(upTo: number): void {
     copying ??= createCopying(site as SiteId, pod as readonly SiteId[], { firstE: upTo + 1, ship });
     copying.stored(upTo);
   }
 
-  /** It confirms faults by their version, and takes every operation. */
+  /** Acknowledges fault updates by version and accepts every operation. */
   function answerTo(packet: string): number | Outcome {
     const [event, body] = JSON.parse(packet.slice(packet.indexOf("[")));
     const seen = { version: null, servedBy: site as SiteId, epoch: 1, position: beginning };
@@ -127,7 +127,7 @@ export async function openTab(
   const main = await openPlainSocket(origin, auth.code, onPacket);
   const { control, coordination, edge, relay } = planes;
   await Promise.all([control, coordination, edge].map((plane) => main.join(plane, auth)));
-  // Whoever waits for the relay lives all the same, and says so.
+  // Start heartbeats before connecting to the relay, which may be slow.
   const stopBeating = inOwnTime(beat, heartbeatMs);
   const bundler = createBundler((bundle) => {
     const [packet] = encoder.encode({ type: PacketType.EVENT, nsp: relay, data: ["frames", bundle] });
@@ -139,16 +139,15 @@ export async function openTab(
 
   const far = relayed(site, pod);
   let frames = 0;
-  /** Less than a frame a second, and not from all tabs in the same second. */
+  /** Fractional keep-alives due. The random start staggers the tabs. */
   let owed = Math.random();
 
-  /** With whom it has no direct path it speaks through the server. */
   function speakTo(to: string, bytes: Uint8Array): void {
     tally.messages += 1;
     bundler.add({ site: to as SiteId, incarnation: auth.incarnation, bytes });
   }
 
-  /** To each a question and an answer in so many seconds. */
+  /** Sends each relayed peer a ping and a reply every `relayedBeats` seconds. */
   function keepCompany(): void {
     owed += (2 * far.length) / relayedBeats;
     for (; owed >= 1; owed -= 1) {
@@ -157,7 +156,7 @@ export async function openTab(
     }
   }
 
-  /** The leader's log goes to every copy, and each says what it has. */
+  /** The primary sends its log to every replica, which acknowledges in `onFrame`. */
   function replicate(): void {
     if (view !== null) copying?.goOn(view);
     if (isLeader()) for (const to of far) speakTo(to, entry);
@@ -187,7 +186,7 @@ export async function openTab(
   };
 }
 
-/** Tabs here open many at once, and those of a school do not: the leaders of all classes would write in one moment. */
+/** An interval with a random phase. These tabs open together, so all primaries would otherwise write at once. */
 function inOwnTime(run: () => void, everyMs: number): () => void {
   let timer = setTimeout(() => {
     run();
@@ -199,7 +198,7 @@ function inOwnTime(run: () => void, everyMs: number): () => void {
 const news = new RegExp(`^42${planes.control},\\["(picture|timeline)"`);
 const stored = `43${planes.control},1[`;
 
-/** The members of its pod to which a tab has no direct path (`server/pod/pod.ts`). */
+/** The pod members that this tab reaches only through the relay. */
 function relayed(site: string, pod: readonly string[]): readonly string[] {
   return pod.filter((other) => other !== site && whyFar(site, other, pod) !== null);
 }
@@ -208,7 +207,7 @@ function whyFar(site: string, other: string, pod: readonly string[]): string | n
   return whyRelayed(site as SiteId, other as SiteId, { members: pod as readonly SiteId[], bots: new Set() });
 }
 
-/** What a page says of itself where all is well. */
+/** The status report of a healthy seat. */
 function reportFrom(site: string, pod: readonly string[]) {
   const links = pod
     .filter((other) => other !== site)
