@@ -41,7 +41,7 @@ test("a new tab does not take the seat of a live tab that has lost its connectio
   expect((await openSeat(context, lab.seatUrl)).site).not.toBe(first.site);
 });
 
-test("a single server that stays closed is not said to be back until it is", async ({
+test("a single server is reported as down until its tab is reopened", async ({
   context,
   page: projector,
   server,

@@ -1,28 +1,28 @@
 import { expect, type Page } from "@playwright/test";
 
-/** Opens a part of what the console keeps behind Details. */
+/** Opens a section of the console's Details. */
 export async function openSection(console: Page, title: string): Promise<void> {
   const menu = console.getByRole("navigation", { name: "Details" });
-  // A city's own way there stands before the page's.
+  // A selected city has its own Details button, earlier in the DOM.
   const details = console.getByRole("button", { name: "Details", exact: true }).last();
   await expect(details.or(menu)).toBeVisible();
   if (await details.isVisible()) await details.click();
   await menu.getByRole("button", { name: title, exact: true }).click();
 }
 
-/** In the configuration that is read aloud: opens the underlined words and gives another answer. */
+/** Changes a setting in the cluster's prose description: clicks its current value and picks `choice`. */
 export async function answer(console: Page, words: string, choice: string): Promise<void> {
   await console.getByRole("button", { name: words, exact: true }).click();
   await console.getByRole("radio", { name: choice }).press("Space");
 }
 
-/** The same for the system as a whole: its name is the title. */
+/** Picks a preset from the menu in the heading. */
 export async function chooseSystem(console: Page, title: string): Promise<void> {
   await console.getByRole("heading", { level: 1 }).getByRole("button").click();
   await console.getByRole("group", { name: "Which system?" }).getByText(title, { exact: true }).click();
 }
 
-/** Takes what was chosen to the class, and waits until it runs. */
+/** Applies the edited configuration and waits until it is in use. */
 export async function takeIt(console: Page): Promise<void> {
   await console.getByRole("button", { name: "Apply", exact: true }).click();
   await expect(console.getByRole("button", { name: "In use" })).toBeVisible();

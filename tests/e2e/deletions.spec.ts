@@ -4,12 +4,11 @@ import { command, createLab } from "./lab-server";
 import { test } from "./story";
 import { meshed, openClass, openDetails, run, type Tab, until } from "./tabs";
 
-/** How many deletions a seat says that it remembers. */
 function remembered(page: Page) {
   return page.locator("dt", { hasText: "Tombstones" }).locator("xpath=following-sibling::dd");
 }
 
-test("a deletion waits for the site that is away; when it is forgotten in time instead, the value comes back", async ({
+test("tombstones are retained for an isolated site; with a fixed grace period, the deleted value is resurrected", async ({
   context,
   server,
 }) => {

@@ -15,7 +15,7 @@ import {
   until,
 } from "./tabs";
 
-test("five tabs, the primary's tab is closed, a write succeeds on the new primary, the old tab is rewound", async ({
+test("closing the primary's tab causes a failover, and the old primary is rewound when it rejoins", async ({
   context,
   server,
 }) => {
@@ -27,7 +27,7 @@ test("five tabs, the primary's tab is closed, a write succeeds on the new primar
   expect((await run(primary, "put", "seat", "A1")).status).toBe("ok");
   for (const tab of others) await until(tab, "has the first write", ({ keys }) => "seat" in keys);
 
-  // The primary is alone for a moment: what it acknowledges now reaches nobody else.
+  // Writes acknowledged during the partition are never replicated.
   await command(server, lab, { do: "partition", groups: [[primary.site], others.map((tab) => tab.site)] });
   expect((await run(primary, "put", "seat", "B2")).status).toBe("ok");
   expect((await run(primary, "put", "row", "7")).status).toBe("ok");
@@ -90,7 +90,7 @@ test("a frozen primary that wakes up acknowledges nothing and steps down", async
   await putUntilOk(first, "x", "before");
 
   await signalRenderers(frozen, "SIGSTOP");
-  // Asked while it sleeps: the handler runs as soon as it wakes, before any timer or message of the new reign.
+  // Queued while frozen, so it runs on wake-up before any timer or message from the new epoch.
   const asked = run(first, "put", "x", "zombie");
   const successor = await primaryOf(others);
   await putUntilOk(successor, "x", "after");
@@ -98,7 +98,7 @@ test("a frozen primary that wakes up acknowledges nothing and steps down", async
 
   const answer = await asked;
   const surviving = (await state(successor)).keys.x;
-  // Woken up, it either refused, or had already become a replica and forwarded the write to the new primary.
+  // It either rejected the write, or had already stepped down and forwarded it.
   if (answer.status === "ok") expect(surviving).toBe("zombie");
   else expect(surviving).toBe("after");
   await until(
@@ -127,7 +127,7 @@ test("a refresh of the primary keeps its seat, and no acknowledged write is lost
   for (const tab of tabs) await until(tab, "has both writes", ({ keys }) => keys.x === "1" && keys.y === "2");
 });
 
-test("the server is killed and started again: seats come back, epochs never go back", async ({
+test("after a server restart, seats reconnect and the epoch does not decrease", async ({
   context,
   server,
 }) => {
@@ -136,7 +136,7 @@ test("the server is killed and started again: seats come back, epochs never go b
   await meshed(tabs);
   const primary = await primaryOf(tabs);
   await putUntilOk(primary, "x", "before");
-  // A tab that reaches its peers only through the server would take itself for offline.
+  // A tab with only relayed links would conclude that it is offline itself.
   await meshed(tabs, "direct");
   const { epoch } = await state(primary);
   await server.kill();
@@ -152,7 +152,7 @@ test("the server is killed and started again: seats come back, epochs never go b
   for (const tab of tabs) await until(tab, "has the write after", ({ keys }) => keys.x === "after");
 });
 
-test("a former primary that wrote alone stays out, until its student gives those writes up", async ({
+test("a diverged former primary rejoins only after its student discards the unreplicated writes", async ({
   context,
   server,
 }) => {
@@ -161,7 +161,7 @@ test("a former primary that wrote alone stays out, until its student gives those
   await meshed(tabs);
   const old = await primaryOf(tabs);
   await command(server, lab, { do: "isolate", site: old.site });
-  // It waits for a replica until its time is up, and then goes on alone.
+  // Semi-synchronous replication times out and falls back to asynchronous.
   expect((await run(old, "put", "x", "alone")).status).toBe("ok");
   await primaryOf(tabs.filter((tab) => tab !== old));
   await command(server, lab, { do: "heal" });

@@ -7,7 +7,7 @@ const types: Readonly<Record<string, string>> = {
   ...{ ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".woff2": "font/woff2" },
 };
 
-/** The barest of servers: it knows files and their types, and nothing of Faultline. */
+/** A generic static file server, mounted under `basePath`. */
 export async function serveFiles(folder: string, below = "/some/path/") {
   const server = createServer(({ url = "/" }, response) => {
     const file = join(folder, url.slice(below.length).split("?")[0] ?? "");

@@ -20,7 +20,7 @@ test.afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Every request that goes anywhere else, or finds nothing. */
+/** Collects requests that leave the exported site or get an error status. */
 function strays(page: Page): readonly string[] {
   const found: string[] = [];
   page.on("request", (request) => {
@@ -52,7 +52,7 @@ test("every exported page has the navigation bar and no dead link", async ({ pag
   await expect(page.locator("#etcd-raft")).toBeInViewport();
 });
 
-test("below any path of any server one person breaks a cluster, and saves it as a page that works offline", async ({
+test("the exported sandbox runs under any base path and saves a page that works offline", async ({
   page,
   context,
 }) => {
@@ -63,7 +63,7 @@ test("below any path of any server one person breaks a cluster, and saves it as 
   await expect(city(page, "Frankfurt")).toHaveText(/primary/);
   await page.getByRole("button", { name: /^Frankfurt/ }).click();
   await page.getByRole("button", { name: "Crash" }).click();
-  // Who succeeds depends on who had come furthest just then.
+  // The successor depends on which replica was furthest ahead.
   const successor = (on: Page) => on.getByRole("group").filter({ hasText: /^\S+, primary, epoch 2$/ });
   await expect(successor(page)).toHaveCount(1);
   const leads = (await successor(page).textContent()) ?? "";
@@ -88,9 +88,7 @@ test("below any path of any server one person breaks a cluster, and saves it as 
   await expect(alone.getByRole("row", { name: /^etcd/ })).toBeVisible();
 });
 
-test("an outage opens at its first moment from a file of its own, and its picture lies beside it", async ({
-  page,
-}) => {
+test("an exported outage has its own page and preview image", async ({ page }) => {
   const stray = strays(page);
   await page.goto(`${root}index.html`);
   await page.getByRole("link", { name: "Replay a real outage" }).click();
@@ -105,7 +103,7 @@ test("an outage opens at its first moment from a file of its own, and its pictur
   expect(stray).toEqual([]);
 });
 
-test("a sample class is seen again without a server: what it lost, why, and what etcd would have cost it", async ({
+test("the sample class replays without a lab server, explains its losses and compares them with etcd", async ({
   page,
 }) => {
   const stray = strays(page);

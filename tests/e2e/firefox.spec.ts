@@ -22,8 +22,8 @@ test.beforeAll(async () => {
 test.afterAll(() => firefox.close());
 
 /**
- * The act breaks nothing by itself: a bundled one crashes its leader after some seconds, whether or not a slow browser
- * has voted by then. Its system loses no saved vote, so no page about a loss takes the place of the button.
+ * Injects no fault, because the bundled acts crash the leader on a timer that a slow browser could miss. Raft loses
+ * no acknowledged vote, so no receipt replaces the vote button.
  */
 const lesson = {
   name: "The leader goes home",
@@ -40,7 +40,7 @@ const lesson = {
   ],
 };
 
-test("Firefox: a class is asked, votes, loses its leader with its tab, and votes on", async ({
+test("Firefox: a class predicts, votes, and keeps voting after the leader's tab is closed", async ({
   page,
   server,
 }) => {
@@ -78,7 +78,7 @@ test("Firefox: a class is asked, votes, loses its leader with its tab, and votes
   await voteUntilSaved(must(seats[sites.indexOf(others[0])], "a tab that is left"));
 });
 
-/** A vote can stay without an answer, when a lease runs out on a busy machine: whoever sees that votes again. */
+/** Retries, because a vote can time out when a lease expires on a busy machine. */
 async function voteUntilSaved(seat: FirefoxPage): Promise<void> {
   const text = () => seat.read("document.body.innerText");
   await expect(async () => {
@@ -88,7 +88,7 @@ async function voteUntilSaved(seat: FirefoxPage): Promise<void> {
   }).toPass({ timeout: 40_000 });
 }
 
-test("Firefox: a link to one of the presets leads to it, opened", async ({ server }) => {
+test("Firefox: a link to a preset expands it and scrolls to it", async ({ server }) => {
   const page = await firefox.open(`${server.origin}/docs/presets#etcd-raft`);
   const top = "document.querySelector('#etcd-raft > p').getBoundingClientRect().top";
   await expect.poll(() => page.read("document.querySelector('#etcd-raft').checkVisibility()")).toBe(true);

@@ -6,11 +6,10 @@ import WebSocket from "ws";
 
 /** A page of a stock Firefox. */
 export type FirefoxPage = {
-  /** What an expression comes to there. */
+  /** Evaluates an expression in the page. */
   readonly read: (expression: string) => Promise<unknown>;
-  /** Presses the button of that name, as a pointer does, as soon as it can be pressed. */
+  /** Clicks the button with this accessible name once it is enabled. */
   readonly press: (button: string) => Promise<void>;
-  /** Closes the tab, as its student would. */
   readonly close: () => Promise<void>;
 };
 export type Firefox = {
@@ -26,7 +25,7 @@ const places = [
 
 const appearsByMs = 20_000;
 
-/** Runs in the page, so it may use nothing from here. */
+/** Serialised into the page, so it must be self-contained. */
 async function whenEnabled(button: Element): Promise<void> {
   while (button.matches(":disabled")) await new Promise((resolve) => setTimeout(resolve, 50));
 }
@@ -36,7 +35,7 @@ export function findFirefox(): string | null {
   return process.env.FAULTLINE_FIREFOX || (places.find((path) => existsSync(path)) ?? null);
 }
 
-/** Playwright drives a Firefox of its own build only; this one is what people have, driven by WebDriver BiDi. */
+/** Drives a stock Firefox over WebDriver BiDi, because Playwright supports only its own patched build. */
 export async function startFirefox(program: string): Promise<Firefox> {
   const profile = mkdtempSync(join(tmpdir(), "faultline-firefox-"));
   writeFileSync(join(profile, "user.js"), 'user_pref("media.peerconnection.ice.loopback", true);\n');
@@ -58,7 +57,7 @@ export async function startFirefox(program: string): Promise<Firefox> {
   await ask("session.new", { capabilities: {} });
 
   async function open(url: string): Promise<FirefoxPage> {
-    // A window each: the tabs behind another are hidden, and slow.
+    // One window per page, because background tabs are throttled.
     const { context } = await ask("browsingContext.create", { type: "window" });
     await ask("browsingContext.navigate", { context, url, wait: "complete" });
     async function read(expression: string): Promise<unknown> {
@@ -67,7 +66,7 @@ export async function startFirefox(program: string): Promise<Firefox> {
       if (exceptionDetails !== undefined) throw new Error(JSON.stringify(exceptionDetails));
       return (result as { value?: unknown }).value;
     }
-    /** Names come from the accessibility tree, which follows the page a moment later. */
+    /** Polls, because the accessibility tree lags behind the DOM. */
     async function buttonCalled(name: string): Promise<object> {
       const locator = { type: "accessibility", value: { role: "button", name } };
       const untilMs = Date.now() + appearsByMs;
@@ -104,7 +103,7 @@ export async function startFirefox(program: string): Promise<Firefox> {
   };
 }
 
-/** Firefox says on its error output where it listens. */
+/** Reads the BiDi endpoint from Firefox's stderr. */
 function addressOf({ stderr }: ChildProcess): Promise<string> {
   return new Promise((resolve, reject) => {
     let said = "";
@@ -119,7 +118,7 @@ function addressOf({ stderr }: ChildProcess): Promise<string> {
 
 type Answer = Readonly<Record<string, unknown>>;
 
-/** One question and its answer over the connection, by number. */
+/** Returns a function that sends a BiDi command and awaits the response with the same id. */
 function askOver(socket: WebSocket): (method: string, params: object) => Promise<Answer> {
   const waiting = new Map<number, (answer: Answer) => void>();
   let last = 0;

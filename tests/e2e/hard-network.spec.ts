@@ -4,11 +4,11 @@ import { command, createLab } from "./lab-server";
 import { test } from "./story";
 import { meshed, openClass, pressNext, primaryOf, run, showTakeaway, state, until } from "./tabs";
 
-test("where WebSocket is forbidden and WebRTC is blocked, a class plays a whole act over plain requests", {
+test("with WebSocket and WebRTC blocked, a class completes an act over HTTP polling", {
   tag: "@long",
 }, async ({ context, server }) => {
   test.setTimeout(240_000);
-  // Without a TURN server no candidate is left: every direct path is tried, and none comes about.
+  // Relay-only ICE without a TURN server yields no candidates, so every direct connection fails.
   await context.addInitScript(() => {
     const Real = window.RTCPeerConnection;
     window.RTCPeerConnection = class extends Real {
@@ -45,15 +45,15 @@ test("where WebSocket is forbidden and WebRTC is blocked, a class plays a whole 
   proxy.close();
 });
 
-test("where a proxy swallows WebSockets everybody gets in, and changes over unseen once it carries them", async ({
+test("behind a proxy that silently drops WebSockets, pages use polling and upgrade once WebSockets work", async ({
   browser,
   server,
 }) => {
   const proxy = await startSchoolProxy(server.port, "swallows");
   const lab = await createLab(server, { lesson: "taster" });
-  /** How each page went about its connections, in their order. */
+  /** The transports each page tried, in order. */
   const ways = new Map<Page, string[]>();
-  /** On a machine of its own, which no direct path reaches, so that the relay is needed too. */
+  /** Opens a page in its own context without WebRTC, which forces the relay. */
   async function open(path: string): Promise<Page> {
     const page = await (await browser.newContext()).newPage();
     await page.addInitScript(() => Reflect.deleteProperty(window, "RTCPeerConnection"));
@@ -82,10 +82,10 @@ test("where a proxy swallows WebSockets everybody gets in, and changes over unse
   await command(server, lab, { do: "next" });
   const relayed = (page: Page) =>
     state({ page }).then(({ links }) => links.map(({ status, via }) => `${status} via ${via}`).join());
-  // How soon everybody is in: `tests/contract/swallowed-websocket.test.ts`.
+  // The time to connect is covered by the contract tests.
   for (const seat of seats) await expect.poll(() => relayed(seat)).toBe("up via relay");
 
-  // What a page found out it knows after a reload.
+  // The working transport is remembered across a reload.
   const before = ways.get(teacher)?.length ?? 0;
   await teacher.reload();
   await expect(heal).toBeVisible();
@@ -101,7 +101,7 @@ test("where a proxy swallows WebSockets everybody gets in, and changes over unse
   proxy.close();
 });
 
-test("when a network begins to block UDP in the middle of a lesson, a write that needs a copy elsewhere is saved all the same", async ({
+test("a synchronous write falls back to the relay when UDP is blocked mid-lesson", async ({
   context,
   server,
 }) => {
@@ -120,7 +120,7 @@ test("when a network begins to block UDP in the middle of a lesson, a write that
   await Promise.all(
     tabs.map(({ page }) => page.evaluate(() => Object.assign(window, { isUdpBlocked: true }))),
   );
-  // That it waits a second for this is held in virtual time: `tests/unit/net/carrier.test.ts`.
+  // The one-second fallback delay is unit-tested in virtual time.
   expect(await run(primary, "put", "x", "after")).toMatchObject({ status: "ok" });
   await until(primary, "says that it is relayed", ({ links }) => links.every(({ via }) => via === "relay"));
 });

@@ -8,13 +8,13 @@ import { reportTokenOf } from "../../server/lab/class/report";
 import { hashSecret } from "../../server/secrets";
 import { freePort } from "../free-port";
 
-/** A real lab server, as it is packed, in a process of its own, on a free port, with a data folder of its own. */
+/** A production lab server with its own process, port and data folder. */
 export type LabServer = {
   readonly origin: string;
   readonly port: number;
-  /** Kills the process (SIGKILL): nothing is said to anybody. */
+  /** Sends SIGKILL, so there is no graceful shutdown. */
   readonly kill: () => Promise<void>;
-  /** Starts it again on the same port with the same data, or another version of it. */
+  /** Restarts with the same port and data. `program` selects another build. */
   readonly start: (program?: string) => Promise<void>;
   /** Stops it and removes its data. */
   readonly close: () => Promise<void>;
@@ -83,7 +83,7 @@ export async function createLab(
   return (await answer.json()) as CreatedLab;
 }
 
-/** What a command did; `op` answers with the operation's result as well. */
+/** A command's response. For `op` it includes the operation's result. */
 type CommandDone = {
   tookMs: number;
   unreached: string[];

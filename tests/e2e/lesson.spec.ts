@@ -3,7 +3,7 @@ import { createLab } from "./lab-server";
 import { test } from "./story";
 import { pressNext, showTakeaway } from "./tabs";
 
-/** A student's device, with a browser of its own. */
+/** Opens a seat in its own browser context. */
 async function student(browser: Browser, address: string, isPhone: boolean): Promise<Page> {
   const context = await browser.newContext(isPhone ? devices["iPhone 13"] : {});
   const page = await context.newPage();
@@ -11,7 +11,7 @@ async function student(browser: Browser, address: string, isPhone: boolean): Pro
   return page;
 }
 
-/** What the last act shows on the wall, read from the last row. */
+/** Each act's title and the result headline expected on the projector. */
 const acts = [
   { title: "One server", shows: /^Down for 1\d\.\d seconds\.\s*Every saved vote survived\.$/ },
   { title: "The primary crashes", shows: /^Down for .*\d+ saved votes are gone\.$/ },
@@ -21,7 +21,7 @@ const acts = [
   { title: "Your own system", shows: /^Only (\w+) could write\.\s*Every saved vote survived\.$/ },
 ];
 
-test("fifty minutes' lesson with five laptops, a phone and bots: from the lobby to the report, by the space bar", {
+test("the space bar drives the 50-minute lesson from lobby to report, with five laptops, a phone and bots", {
   tag: "@long",
 }, async ({ browser, page: teacher, server }) => {
   test.setTimeout(600_000);
@@ -63,7 +63,7 @@ test("fifty minutes' lesson with five laptops, a phone and bots: from the lobby 
       if (i === 0) await asked.getByRole("button", { name: "Restart my city" }).click();
     }
     await step("Explain");
-    // The phone never votes, whatever the world's clients save in its city.
+    // The phone never votes, and background traffic in its city must not count as its vote.
     await expect(teacher.getByText(/not yet: Mumbai/)).toBeVisible();
     await expect(headline).toHaveText(shows, { timeout: 30_000 });
     await showTakeaway(teacher);
@@ -77,7 +77,7 @@ test("fifty minutes' lesson with five laptops, a phone and bots: from the lobby 
   await expect(seats[0]?.getByText("None of your votes was saved.") ?? headline).toBeVisible();
 });
 
-/** As a thumb or the keyboard does it, whichever the device has. */
+/** Activates a button by keyboard, which works on both phones and laptops. */
 async function press(button: Locator): Promise<void> {
   await button.focus();
   await button.press("Enter");

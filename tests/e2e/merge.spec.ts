@@ -10,7 +10,7 @@ test.afterAll(() => server.close());
 const right =
   "const all = [...a, ...b];\nreturn all.filter((x) => !before.includes(x) || (a.includes(x) && b.includes(x)));";
 
-test("a wrong merge shows its smallest story, a right one its principle, and the next exercise comes", async ({
+test("a wrong merge shows a minimal counterexample; a correct one shows the principle and leads to the next exercise", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
@@ -20,7 +20,7 @@ test("a wrong merge shows its smallest story, a right one its principle, and the
   await page.getByRole("button", { name: "Run tests" }).click();
   const marks = page.getByRole("button", { name: /^Test \d+ failed/ });
   await expect(page.getByText("Above is a minimal example")).toBeVisible({ timeout: 60_000 });
-  // Until then marks come before those that are there.
+  // Wait for the run to finish: until then, new failure markers shift the existing ones.
   await expect(page.getByText(/^\d+ of 200$/)).toBeVisible({ timeout: 60_000 });
   await marks.nth(1).click();
   await expect(marks.nth(1)).toHaveAttribute("aria-pressed", "true");
@@ -44,7 +44,7 @@ test("a wrong merge shows its smallest story, a right one its principle, and the
   await expect(page.getByText("All exercises (0 solved)")).toBeVisible();
 });
 
-test("a function that never ends costs a sentence, and the page goes on", async ({ page }) => {
+test("a looping or faulty function shows an error and leaves the page usable", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto(`${server.origin}/merge?exercise=likes`);
   const editor = page.getByRole("textbox", { name: "Your function" });
@@ -68,7 +68,7 @@ test("a function that never ends costs a sentence, and the page goes on", async 
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(768);
 });
 
-test("on a phone the same exercise is a choice, and a link brings what somebody wrote", async ({ page }) => {
+test("on a phone the exercise is multiple choice, and a link restores the answer", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(`${server.origin}/merge`);
   const story = page.getByRole("figure", { name: "One merge" });
@@ -82,7 +82,7 @@ test("on a phone the same exercise is a choice, and a link brings what somebody 
   await expect(choice).toBeChecked();
 });
 
-test("whoever has tried three merges that cannot hold is offered what does, and sees what it costs", async ({
+test("after three failed merges, the seat exercise offers coordination and shows its cost", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });

@@ -48,7 +48,7 @@ test("a write at a replica's seat is forwarded, and a duplicated tab becomes a s
   await until(replica, "goes on undisturbed", ({ role }) => role === "replica");
 });
 
-test("a wrong code and a wrong key are told in words, with a way out", async ({ page, server }) => {
+test("a wrong lab code or key shows a helpful error", async ({ page, server }) => {
   await page.goto(`${server.origin}/lab/ZZZZZZ`);
   await expect(page.getByText(/there is no lab/i).first()).toBeVisible();
   await expect(page.getByRole("link", { name: /home|start|join/i }).first()).toBeVisible();

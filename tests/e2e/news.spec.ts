@@ -2,7 +2,7 @@ import { expect, type Page } from "@playwright/test";
 import { outages } from "../../lib/lesson/outages/all";
 import { test } from "./story";
 
-/** Lets a run go on to a moment at once. */
+/** Seeks the simulation to `ms`. */
 async function goTo(page: Page, ms: number): Promise<void> {
   await page.evaluate(async (atMs) => {
     const run = Reflect.get(window, "faultline") as unknown as {
@@ -14,7 +14,7 @@ async function goTo(page: Page, ms: number): Promise<void> {
   }, ms);
 }
 
-test("an outage is chosen from the list, waits for an answer, gives it, and is played again with what would have helped", async ({
+test("an outage pauses for a prediction, reveals the outcome and replays with the fix", async ({
   server,
   page,
 }) => {
@@ -43,7 +43,7 @@ test("an outage is chosen from the list, waits for an answer, gives it, and is p
   await expect(page.getByText("22:52:42")).toBeVisible();
   await page.getByRole("button", { name: "The same: they catch up" }).click();
   await goTo(page, 14_500);
-  // What a run came to is worked out by the page's own Worker, on a busy machine for a while.
+  // The page's Worker computes the result, which is slow on a busy machine.
   const slow = { timeout: 90_000 };
   await expect(page.getByRole("heading", { name: "Each has writes the other lacks." })).toBeVisible(slow);
   await expect(page.getByText("You predicted: “The same: they catch up”.")).toBeVisible();
@@ -63,10 +63,7 @@ test("an outage is chosen from the list, waits for an answer, gives it, and is p
   await expect(page.getByRole("row", { name: /^etcd/ })).toBeVisible(slow);
 });
 
-test("where its link is shared an outage has a title and a picture, at an address that anybody can ask", async ({
-  server,
-  request,
-}) => {
+test("an outage page has an Open Graph title and a public preview image", async ({ server, request }) => {
   const page = await (await request.get(`${server.origin}/news/stripe-2019`)).text();
   const told = (name: string) =>
     new RegExp(`<meta property="og:${name}" content="([^"]*)"`).exec(page)?.[1] ?? "";
@@ -77,7 +74,7 @@ test("where its link is shared an outage has a title and a picture, at an addres
   expect((await picture.body()).byteLength).toBeGreaterThan(10_000);
 });
 
-test("any other story is found by a word of its cure, beside its fault", async ({ server, page }) => {
+test("searching for a fix finds the scenario that it fixes", async ({ server, page }) => {
   await page.goto(`${server.origin}/news`);
   await page.getByRole("searchbox", { name: "Find a scenario" }).fill("synchronous replica");
   await page.getByRole("link", { name: "The write that vanished in a failover", exact: true }).click();

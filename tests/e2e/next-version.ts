@@ -11,13 +11,10 @@ import {
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 
-/** The built package as its next version might be. */
+/** A copy of the build that simulates the next release. */
 export type NextVersion = { readonly program: string; readonly remove: () => void };
 
-/**
- * Copies the package and changes what its tabs write at the head of every frame, so that a tab of the present version
- * and one of the next do not understand each other. The changed scripts have other addresses, as after any change.
- */
+/** Copies the build and bumps its wire version, making old and new tabs incompatible. Changed scripts get new URLs. */
 export function makeNextVersion(): NextVersion {
   const folder = mkdtempSync(join(tmpdir(), "faultline-next-"));
   const isPacked = (path: string) => !/^\.next[\\/](cache|dev)$/.test(path);
@@ -32,7 +29,7 @@ export function makeNextVersion(): NextVersion {
   };
 }
 
-/** Changes `wireVersion` (`lib/net/frame.ts`) in the browser's scripts and renames them, as a real build would. */
+/** Changes `wireVersion` in the browser's scripts and renames them, as a real build would. */
 function changeFrames(build: string): void {
   const files = readdirSync(build, { recursive: true, encoding: "utf8" })
     .filter((name) => /\.js(on)?$/.test(name))

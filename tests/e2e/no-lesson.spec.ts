@@ -3,7 +3,7 @@ import { command, createLab } from "./lab-server";
 import { test } from "./story";
 import { meshed, openClass, openSeat, primaryOf, putUntilOk } from "./tabs";
 
-test("without a lesson the wall shows the way in until something breaks, and then what it cost", async ({
+test("without a lesson, the projector shows the join code until a fault, then the losses", async ({
   context,
   server,
 }) => {
@@ -21,14 +21,14 @@ test("without a lesson the wall shows the way in until something breaks, and the
     .getByText(lab.code, { exact: true })
     .evaluate((code) => code.clientHeight / Number.parseFloat(getComputedStyle(code).lineHeight));
   expect(Math.round(lines)).toBe(1);
-  // Upright there is no room beside the map.
+  // In portrait there is no room beside the map.
   await wall.setViewportSize({ width: 390, height: 844 });
   await expect(wall.locator("footer")).toContainText(lab.code);
   await wall.setViewportSize({ width: 1920, height: 1080 });
   const leader = await primaryOf(tabs);
   await expect(leader.page.getByText("pod-1")).toHaveCount(0);
 
-  // Each pod has a Mumbai.
+  // With a second pod, city names are ambiguous, so pods are labelled.
   const fourth = await openSeat(context, `${server.origin}/lab/${lab.code}`);
   await expect(wall.getByRole("region", { name: "pod-2" })).toBeVisible();
   await expect(door).toBeVisible();
@@ -48,7 +48,7 @@ test("without a lesson the wall shows the way in until something breaks, and the
   const status = console.getByRole("status");
   await console.getByRole("button", { name: "Heal everything" }).click();
   await expect(status).toContainText("Mumbai is still unreachable: its tab is closed or offline.");
-  // What was said of the last deed is no longer how things stand.
+  // A state change replaces the message about the last action.
   await tabs.at(-1)?.page.close({ runBeforeUnload: false });
   await expect(status).toContainText("Virginia is unreachable.");
 });

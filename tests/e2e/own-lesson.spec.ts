@@ -16,7 +16,7 @@ async function studentsOf(browser: Browser, address: string, count: number): Pro
   return seats;
 }
 
-test("a teacher makes a lesson hers, tries it, plays it with a class, and passes it on as a file", {
+test("a teacher edits a lesson, simulates it, runs it with a class and shares it as a file", {
   tag: "@long",
 }, async ({ browser, page, server }) => {
   test.setTimeout(600_000);
@@ -34,7 +34,7 @@ test("a teacher makes a lesson hers, tries it, plays it with a class, and passes
   await page.getByLabel("Prompt on students’ phones").fill("Tea or coffee?");
   await page.keyboard.press("Escape");
 
-  // Another system is played at once, and the truth of the question goes with it.
+  // Changing the preset reruns the simulation and updates the correct answer.
   await page.getByRole("button", { name: "PostgreSQL, asynchronous" }).click();
   await page.getByRole("radio", { name: "etcd, Raft consensus" }).press("Space");
   await expect(page.getByText("runs in which no vote is lost")).toBeVisible(tried);
@@ -53,14 +53,14 @@ test("a teacher makes a lesson hers, tries it, plays it with a class, and passes
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(title);
   const seats = await studentsOf(browser, `${server.origin}/lab/${code}`, 4);
   await page.getByRole("button", { name: /^Add \d+ bots/ }).click();
-  // Whoever presses Next at once has the bots in the act all the same.
+  // The bots must join the act even if Next is pressed immediately.
   await pressNext(page);
   const now = page.getByRole("region", { name: "Now" });
   await expect(now.getByRole("heading")).toHaveText("1 The primary crashes", { timeout: 30_000 });
   for (const seat of seats) await seat.getByRole("button", { name: "No, some are gone" }).press("Enter");
   await pressNext(page);
   for (const seat of seats) {
-    // Whoever leads reads that first: what all are asked every seat knows.
+    // The primary's headline shows its role, so read the prompt from the state.
     expect(await seat.evaluate("faultline.state().act.task.ask")).toBe("Tea or coffee?");
     await seat.getByRole("button", { name: "Vote" }).press("Enter");
   }
@@ -81,7 +81,7 @@ test("a teacher makes a lesson hers, tries it, plays it with a class, and passes
   await expect(colleague.getByRole("button", { name: "Tea or coffee?" })).toBeVisible();
 });
 
-test("a lesson in Arabic, with a mistake, opens by its link, says where it is wrong, and is kept over a reload", async ({
+test("an Arabic lesson with an error shows its location, opens from a link and survives a reload", async ({
   browser,
   page,
   server,
@@ -105,7 +105,7 @@ test("a lesson in Arabic, with a mistake, opens by its link, says where it is wr
   await expect(other.getByText("Opened from a link or file")).toBeVisible();
   const own = other.getByLabel("Name of the lesson");
   await expect(own).toHaveValue("من يقود مقهانا؟");
-  // With nothing but a keyboard: a name is typed letter by letter, and undone; a question is opened, changed, and closed.
+  // Keyboard only: type a name and undo it, then edit a question.
   await own.press("ControlOrMeta+a");
   await own.press("Delete");
   await other.keyboard.type("Tea!");
@@ -126,7 +126,7 @@ test("a lesson in Arabic, with a mistake, opens by its link, says where it is wr
   await expect(other.getByText("This link is incomplete")).toBeVisible();
 });
 
-test("a link that is copied right after a change stays in the address until the next one", async ({
+test("a link copied right after an edit stays in the address bar until the next edit", async ({
   page,
   server,
 }) => {

@@ -12,10 +12,10 @@ async function open(browser: Browser, address: string, device: object): Promise<
 
 const right =
   "const all = [...a, ...b];\nreturn all.filter((x) => !before.includes(x) || (a.includes(x) && b.includes(x)));";
-/** Two hundred accidents, on a machine that also runs four cities and their server. */
+/** Time for 200 test cases on a machine that also runs four seats and the server. */
 const judged = { timeout: 120_000 };
 
-test("a class writes its merge on three laptops and a phone, one of them runs everywhere, and the room is cut in two", {
+test("students write merge functions on laptops and a phone, and one runs in every city through a partition", {
   tag: "@long",
 }, async ({ browser, page: teacher, server }) => {
   test.setTimeout(600_000);
@@ -51,7 +51,7 @@ test("a class writes its merge on three laptops and a phone, one of them runs ev
   await expect(beginner.getByText(/of 200 tests fail/)).toBeVisible(judged);
   await expect(wall.getByText("2 of 4 cities have solved it")).toBeVisible();
 
-  // What was typed and what was chosen do the same with all accidents: to the class it is one function.
+  // The typed and the chosen function behave identically on all test cases, so they are grouped.
   const now = teacher.getByRole("region", { name: "Now" });
   await expect(now.getByRole("radio", { name: /^2 cities, the most common/ })).toBeChecked();
   await phone.reload();
@@ -64,7 +64,7 @@ test("a class writes its merge on three laptops and a phone, one of them runs ev
   await expect(now.getByRole("heading")).toHaveText("3 Run your merge");
   await expect(now.getByText("Function now running")).toBeVisible();
   const seats = [phone, writer, beginner, watcher];
-  // Whoever taps before the new act's cities are up taps again.
+  // Retry, because the new act's sites may not be up yet.
   await expect(async () => {
     await press(phone.getByRole("button", { name: "Tent", pressed: false }));
     await expect(phone.getByRole("button", { name: "Tent", pressed: true })).toBeVisible({ timeout: 3_000 });
@@ -97,10 +97,7 @@ test("a class writes its merge on three laptops and a phone, one of them runs ev
   await expect(wrote).toContainText("It ran in every city.");
 });
 
-test("a function that is half written stays when the tab is loaded anew, as an upgrade does", async ({
-  context,
-  server,
-}) => {
+test("an unfinished function survives a reload, such as an upgrade causes", async ({ context, server }) => {
   const lab = await createLab(server, { lesson: "write-your-own-merge" });
   const [, { page }] = (await openClass(context, server, lab, 2)) as [Tab, Tab];
   await page.setViewportSize(laptop.viewport);
@@ -112,7 +109,7 @@ test("a function that is half written stays when the tab is loaded anew, as an u
   await expect(editor).toContainText("half a thought");
 });
 
-/** As a thumb or the keyboard does it, whichever the device has. */
+/** Activates a button by keyboard, which works on both phones and laptops. */
 async function press(button: Locator): Promise<void> {
   await button.focus();
   await button.press("Enter");

@@ -21,9 +21,9 @@ import { meshed, openClass, primaryOf, run, until } from "./tabs";
 const { version } = JSON.parse(readFileSync("package.json", "utf8")) as { readonly version: string };
 const packed = `faultline-${version}.tgz`;
 
-/** An empty folder that holds the package and nothing of this repository; a container's steps take it for `/`. */
+/** A temporary folder that holds only the package. It stands in for `/` in the Dockerfile's steps. */
 let folder: string;
-/** As for somebody who never installed a thing; what npm has downloaded already need not come again. */
+/** A clean environment that shares only npm's download cache. */
 let env: NodeJS.ProcessEnv;
 
 // Each installation unpacks Next.js.
@@ -45,7 +45,7 @@ test.beforeAll(() => {
 });
 test.afterAll(() => rmSync(folder, { recursive: true }));
 
-test("in an empty folder npx starts the packed lab, and a class writes in it", async ({ context }) => {
+test("npx starts a working server from the tarball in an empty folder", async ({ context }) => {
   await startAndWrite(context, `./${packed}`);
 });
 
@@ -57,11 +57,9 @@ test("the package simulates a scenario and checks its trace", () => {
   expect(faultline("check", "run.jsonl").stdout).toContain('"verdict":');
 });
 
-test("from the address of a repository npx builds the same lab, and a class writes in it @long", async ({
-  context,
-}) => {
+test("npx builds and starts a working server from a git URL @long", async ({ context }) => {
   test.skip(!existsSync(".git"), "only a clone has an address");
-  // npm clones it, installs what builds it, and builds it.
+  // npm clones the repository, installs the dev dependencies and builds.
   test.setTimeout(900_000);
   await startAndWrite(context, "--allow-git=all", `git+file://${process.cwd()}`);
 });
@@ -85,19 +83,19 @@ async function startAndWrite(context: BrowserContext, ...source: readonly string
 
 const read = (name: string) => readFileSync(join("server", "deploy", name), "utf8");
 
-/** Settings as a Dockerfile and a unit write them: `NAME=value NAME=value`, with paths of the folder. */
+/** Parses the `NAME=value` pairs of a Dockerfile or systemd unit, with paths under `folder`. */
 function settingsIn(text: string): NodeJS.ProcessEnv {
   return Object.fromEntries(
     [...inFolder(text).matchAll(/(\w+)=(\S+)/g)].map(([, name, value]) => [name, value]),
   );
 }
 
-/** The paths that a container and a service have for themselves. */
+/** Moves `/tmp`, `/data` and `/var` paths under `folder`. */
 function inFolder(text: string): string {
   return text.replaceAll(/(?<=[\s=])\/(?=tmp|data|var)/g, `${folder}/`);
 }
 
-test("every step of the container, and the service after it, works in an empty folder and as nobody in particular", async () => {
+test("the Dockerfile's steps and the systemd command work in an empty folder as an unprivileged user", async () => {
   const stage =
     read("Dockerfile")
       .split(/^FROM .*$/m)
@@ -143,7 +141,7 @@ test("every step of the container, and the service after it, works in an empty f
     expect(await stop(server)).toBe(0);
   }
 
-  // Who runs the service restores as root, and the service goes on as itself.
+  // After a restore by root, the service must still run as its own user.
   const faultline = (...args: string[]) => execFileSync("faultline", args, { env: inside, encoding: "utf8" });
   const copy = join(folder, "copy.db");
   faultline("backup", copy);
@@ -161,7 +159,7 @@ test("every step of the container, and the service after it, works in an empty f
   expect(status).toBe(1);
 });
 
-/** What a program says, up to and with the words that are waited for. */
+/** Reads stdout until it contains `marker`. */
 async function textUntil(child: ChildProcess, words: string): Promise<string> {
   let said = "";
   for await (const text of child.stdout?.setEncoding("utf8").iterator({ destroyOnReturn: false }) ?? []) {

@@ -64,7 +64,7 @@ test("the shared page diverges during a partition and Yjs merges both halves aft
   await mergedEditor(a).pressSequentially("left");
   await mergedEditor(d).press("End");
   await mergedEditor(d).pressSequentially("right");
-  // A page is saved after a short silence, which takes longer in a tab that nobody looks at.
+  // The LWW page is saved after a debounce, which takes longer in a background tab.
   await lwwEditor(a).fill("all left");
   await expectText(lwwEditor(b), "all left");
   await lwwEditor(d).fill("all right");
@@ -77,7 +77,7 @@ test("the shared page diverges during a partition and Yjs merges both halves aft
   for (const tab of tabs) await expectText(mergedEditor(tab), text);
   for (const tab of tabs) await expectText(lwwEditor(tab), "all right");
 
-  // More than a page holds is refused whole, on either side, and said.
+  // Both editors reject an oversized edit entirely and show the limit.
   for (const box of [mergedEditor(a), lwwEditor(a)]) {
     const before = await textOf(box);
     await box.fill("x".repeat(60_000));
@@ -90,7 +90,7 @@ test("the shared page diverges during a partition and Yjs merges both halves aft
   await expectText(lwwEditor(d), "short");
 });
 
-test("a refresh in the middle of a partition keeps the cut, the seat and the data", async ({
+test("a reload during a partition preserves the partition, the seat and the data", async ({
   context,
   server,
 }) => {
@@ -118,7 +118,7 @@ test("a refresh in the middle of a partition keeps the cut, the seat and the dat
   }
 });
 
-test("in a cut each phone says what it counts, and a page that was loaded again calls no vote its first", async ({
+test("each phone shows its local total during a partition, and a vote after a reload is not labelled the first", async ({
   context,
   server,
 }) => {

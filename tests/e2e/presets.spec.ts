@@ -21,14 +21,13 @@ import {
   until,
 } from "./tabs";
 
-/** A class at work: its lab, its console and the tabs that run its sites. */
 type Scene = {
   readonly lab: CreatedLab;
   readonly tabs: readonly Tab[];
   readonly console: Page;
 };
 
-// The longest of all files: its stories are shared out.
+// The slowest spec file, so its tests are spread across workers.
 test.describe.configure({ mode: "parallel" });
 
 let server: LabServer;
@@ -65,8 +64,8 @@ function cityOf(tab: Tab): string {
 }
 
 /**
- * Chooses the preset on the console of the running pod. Every seat comes to a new epoch (rules C61 and
- * C102), and says which one and what was changed in one sentence.
+ * Switches the running pod to a preset from the console. Every seat must enter a new epoch (rules C61 and C102) and
+ * report the change.
  */
 async function change({ console, tabs }: Scene, from: string, to: Preset): Promise<void> {
   const before = await Promise.all(tabs.map(state));
@@ -88,7 +87,7 @@ async function change({ console, tabs }: Scene, from: string, to: Preset): Promi
   }
 }
 
-/** The one of these tabs that is primary, once all of them say so; a loaded machine may take its time. */
+/** Waits until all tabs agree on the primary, and returns its tab. */
 async function agreedPrimary(tabs: readonly Tab[]): Promise<Tab> {
   let found: Tab | undefined;
   async function isAgreed(): Promise<boolean> {
@@ -102,7 +101,7 @@ async function agreedPrimary(tabs: readonly Tab[]): Promise<Tab> {
   return found;
 }
 
-/** Every site takes writes, and each is soon read everywhere. */
+/** Asserts that every site accepts a write and eventually reads all the others. */
 async function writeEverywhere(tabs: readonly Tab[], { name }: Preset): Promise<void> {
   await Promise.all(tabs.map((tab) => putUntilOk(tab, `by ${tab.site}`, name)));
   for (const tab of tabs) {
@@ -113,7 +112,7 @@ async function writeEverywhere(tabs: readonly Tab[], { name }: Preset): Promise<
   }
 }
 
-/** The primary takes a write, the others do with one what the axis `writeAt` says, and all hold it. */
+/** Asserts that the primary's write replicates, and that replicas forward or reject writes according to `writeAt`. */
 async function writeAtPrimary(tabs: readonly Tab[], preset: Preset): Promise<void> {
   const { writeAt } = clusterOf(preset);
   const primary = await agreedPrimary(tabs);
@@ -130,7 +129,7 @@ async function writeAtPrimary(tabs: readonly Tab[], preset: Preset): Promise<voi
     await until(tab, `has the write under ${preset.name}`, ({ keys }) => keys.seat === preset.name);
 }
 
-/** A client of the world writes until it succeeds, by the route that the preset gives it. */
+/** Retries a write from the edge, routed as the preset specifies, until it succeeds. */
 async function worldWrites({ lab }: Scene, key: string): Promise<void> {
   const op = { f: "put", key, value: "by the world" };
   const write = async () =>
@@ -139,10 +138,10 @@ async function worldWrites({ lab }: Scene, key: string): Promise<void> {
 }
 
 const isOneWriter = ({ cluster: { mode } }: Preset) => mode === "active-passive" || mode === "consensus";
-/** What a change is said to be from, where single axes were changed by hand before it. */
+/** How the UI names a configuration that matches no preset. */
 const ownSettings = "settings of its own";
 
-test("a running pod changes through every preset in turn: said on every seat, and written under each", {
+test("a running pod switches through every preset, reports each change on every seat and accepts writes", {
   tag: "@long",
 }, async ({ context }) => {
   test.setTimeout(900_000);
@@ -161,10 +160,10 @@ test("a running pod changes through every preset in turn: said on every seat, an
   expect((await run(first, "get", "kept")).value).toBe("from the beginning");
 });
 
-/** Who decides about a failover in each of these, besides the lease of `failover.spec.ts`. */
+/** The failover decider of each preset. `failover.spec.ts` covers leases. */
 const deciders = { "rds-multi-az-cluster": "managed", "mysql-semisync": "topology", "etcd-raft": "raft" };
 
-test("the primary's tab is closed under three deciders: another takes over, the world writes, the tab comes back", {
+test("under three deciders, closing the primary's tab causes a failover, writes resume and the tab rejoins", {
   tag: "@long",
 }, async ({ context }) => {
   test.setTimeout(120_000);
@@ -199,7 +198,7 @@ test("the primary's tab is closed under three deciders: another takes over, the 
   }
 });
 
-test("single: nobody takes over, and the site comes back with its disk", async ({ context }) => {
+test("single: there is no failover, and the site recovers from its disk", async ({ context }) => {
   const scene = await begin(context, "postgres-async", 1);
   const [tab] = scene.tabs;
   if (tab === undefined) throw new Error("one tab");
@@ -211,7 +210,7 @@ test("single: nobody takes over, and the site comes back with its disk", async (
   expect((await state(tab)).keys).toMatchObject({ kept: "from the beginning", after: "by the world" });
 });
 
-test("keepalived-pair: cut from each other both are primary, and the heal throws one half away", async ({
+test("keepalived-pair: a partition causes split brain, and healing discards one side's writes", async ({
   context,
 }) => {
   const scene = await begin(context, "keepalived-pair", 2);
@@ -230,7 +229,7 @@ test("keepalived-pair: cut from each other both are primary, and the heal throws
   await expect(second.page.getByText(/1 write is missing from the cluster’s history/i)).toBeVisible();
 });
 
-test("redis-sentinel: monitors in the tabs tell what they believe", async ({ context }) => {
+test("redis-sentinel: seats show their sentinel's failure verdicts and votes", async ({ context }) => {
   const scene = await begin(context, "redis-sentinel", 3);
   const primary = await agreedPrimary(scene.tabs);
   await command(server, scene.lab, { do: "isolate", site: primary.site });
@@ -238,7 +237,7 @@ test("redis-sentinel: monitors in the tabs tell what they believe", async ({ con
   const beliefs = successor.page.getByRole("region", { name: "Failure detector" });
   await expect(beliefs).toContainText(`${cityOf(primary)}down`);
   await expect(beliefs).toContainText(/last voted for \w+, in epoch/);
-  // Nothing fences it: cut off with its clients it goes on acknowledging, and says that it is primary.
+  // Without fencing, the isolated primary keeps its role and keeps acknowledging writes.
   expect((await run(primary, "put", "zombie", 1)).status).toBe("ok");
   expect((await state(primary)).primary).toBe(primary.site);
   await command(server, scene.lab, { do: "heal" });
@@ -246,7 +245,7 @@ test("redis-sentinel: monitors in the tabs tell what they believe", async ({ con
   await expect(primary.page.getByText(/missing from the cluster’s history/i)).toBeVisible();
 });
 
-test("what a city saved while the others changed system without it is counted as lost", async ({
+test("writes acknowledged by an isolated city count as lost after the others switch preset", async ({
   context,
 }) => {
   const scene = await begin(context, "yjs", 3);
@@ -264,7 +263,7 @@ test("what a city saved while the others changed system without it is counted as
   await expect(scene.console.locator("body")).not.toContainText("contradicts");
 });
 
-test("a change of system outlives the disk of the only city that has its data yet", async ({ context }) => {
+test("a preset switch survives the seed site losing its disk before the full sync", async ({ context }) => {
   const scene = await begin(context, "postgres-async", 3);
   for (const tab of scene.tabs) await until(tab, "has everything", ({ keys }) => "kept" in keys);
   const seed = await primaryOf(scene.tabs);
@@ -287,7 +286,7 @@ test("a change of system outlives the disk of the only city that has its data ye
   await expect(scene.console.locator("body")).toContainText(/(?<!\d)0\s*lost/);
 });
 
-test("a city that had crashed is emptied with the others, and runs again", async ({ context }) => {
+test("a reset also clears and restarts a crashed city", async ({ context }) => {
   const scene = await begin(context, "postgres-async", 2);
   const crashed = await primaryOf(scene.tabs);
   await command(server, scene.lab, { do: "crash", site: crashed.site });
@@ -297,7 +296,7 @@ test("a city that had crashed is emptied with the others, and runs again", async
   await until(crashed, "takes part again", ({ keys }) => keys.fresh === 1);
 });
 
-test("a read that finds nothing after every city was emptied violates nothing", async ({ context }) => {
+test("an empty read after a reset violates no guarantee", async ({ context }) => {
   const scene = await begin(context, "etcd-raft", 1);
   const [tab] = scene.tabs;
   if (tab === undefined) throw new Error("one tab");

@@ -6,8 +6,8 @@ import { createLab, startLabServer } from "./lab-server";
 import { meshed, openClass } from "./tabs";
 
 /**
- * A network that does not carry the names behind which browsers hide a machine's own addresses: tabs find each other by
- * what a STUN responder tells them, or not at all. `withoutPages`: none runs where the pages come from.
+ * Simulates a network without mDNS: host candidates are dropped, so tabs can connect only through STUN.
+ * `excludePageHost` also removes the STUN server on the page's own host.
  */
 async function needStun(context: BrowserContext, withoutPages = false): Promise<void> {
   await context.addInitScript((isElsewhere) => {
@@ -39,14 +39,14 @@ test.beforeEach(async () => {
     test.skip(!(await canBind(address)), `needs a loopback alias: sudo ifconfig lo0 alias ${address}`);
 });
 
-// The server listens for the proxy alone, as the examples say: not at the address that the pages come from.
+// As in the example configurations, the server listens on an address that only the proxy uses.
 const behind = { HOST: "127.0.0.5", TRUST_PROXY: "1" };
 const examples = [
   { name: "nginx", isHere: hasNginx, start: (at: Record<string, string>) => startNginx("nginx.conf", at) },
   { name: "Caddy", isHere: hasCaddy, start: startCaddy },
 ];
 for (const { name, isHere, start } of examples)
-  test(`behind the ${name} of the example tabs find each other directly`, async ({ context }) => {
+  test(`tabs connect directly behind the example ${name} configuration`, async ({ context }) => {
     test.skip(!isHere, `${name} is not installed`);
     const server = await startLabServer(behind);
     const proxy = await start({ "127.0.0.1:3000": `127.0.0.5:${server.port}` });
@@ -56,7 +56,9 @@ for (const { name, isHere, start } of examples)
     await server.close();
   });
 
-test("with several servers tabs ask the one that has their lab, not the balancer", async ({ context }) => {
+test("with several servers, tabs use the STUN responder of the lab's owner, not the load balancer", async ({
+  context,
+}) => {
   test.skip(!hasRedis || !hasNginx, "redis-server or nginx is not installed");
   const redis = await startRedis();
   const env = { REDIS_URL: `redis://127.0.0.1:${redis.port}`, TRUST_PROXY: "1" };

@@ -9,7 +9,7 @@ const steps = (
   /## A first lesson.*?\n\n(.*?)\n\n(?!\d)/s.exec(readFileSync("README.md", "utf8"))?.[1] ?? ""
 ).split("\n");
 
-/** What a step tells a teacher to press stands there in bold, and is looked for by exactly that name. */
+/** The first bold text in a step, which must match a button's name. */
 function named(step: number): string {
   return /\*\*(.+?)\*\*/.exec(steps[step - 1] ?? "")?.[1] ?? "";
 }
@@ -25,7 +25,7 @@ function pressed(page: Page, step: number): Promise<void> {
 async function voteUntil(tabs: readonly Page[], isSeen: () => Promise<boolean>): Promise<void> {
   async function vote(tab: Page): Promise<void> {
     const button = tab.getByRole("button", { name: new RegExp(`^(Vote|${named(4)}|${named(5)})$`) }).first();
-    // Straight at the button: a page in the background draws too seldom to be clicked once a second.
+    // Dispatch the event directly: a background page renders too rarely for Playwright's actionability checks.
     if (await button.isVisible()) await button.dispatchEvent("click", {}, { timeout: 1_000 }).catch(() => {});
   }
   async function voted(): Promise<boolean> {
@@ -35,11 +35,7 @@ async function voteUntil(tabs: readonly Page[], isSeen: () => Promise<boolean>):
   await expect.poll(voted, { timeout: 90_000, intervals: [200] }).toBe(true);
 }
 
-test("the README's first lesson goes as the README says", { tag: "@long" }, async ({
-  context,
-  page,
-  server,
-}) => {
+test("the README's first lesson works as described", { tag: "@long" }, async ({ context, page, server }) => {
   test.setTimeout(400_000);
   expect(steps).toHaveLength(6);
   await page.goto(server.origin);

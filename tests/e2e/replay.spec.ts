@@ -4,7 +4,7 @@ import { expect } from "@playwright/test";
 import { command, createLab } from "./lab-server";
 import { test } from "./story";
 
-test("a class is seen again by its link, asked why, and is simulated with every other system", async ({
+test("a class's replay link opens the recording, its consistency checks and What if?", async ({
   server,
   page,
 }) => {
@@ -37,10 +37,7 @@ test("a class is seen again by its link, asked why, and is simulated with every 
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("This replay link is incomplete");
 });
 
-test("a history that others recorded is judged, and what shows the violation is drawn", async ({
-  server,
-  page,
-}) => {
+test("an external history is checked and its counterexample is shown", async ({ server, page }) => {
   const calls = [
     ...["{:process 0, :type :invoke, :f :write, :value 1}", "{:process 0, :type :ok, :f :write, :value 1}"],
     ...["{:process 1, :type :invoke, :f :read, :value nil}", "{:process 1, :type :ok, :f :read, :value 0}"],
@@ -52,7 +49,10 @@ test("a history that others recorded is judged, and what shows the violation is 
   await expect(page.getByLabel("Counterexample")).toHaveText("writes 1reads 0");
 });
 
-test("files open as people save them, and what cannot be read says why", async ({ server, page }) => {
+test("CRLF, UTF-16, gzipped and truncated files open, and unreadable ones show an error", async ({
+  server,
+  page,
+}) => {
   await page.goto(`${server.origin}/replay`);
   const open = async (name: string, content: string | Buffer) => {
     const another = page.getByRole("button", { name: "Open another file" });

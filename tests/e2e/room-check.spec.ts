@@ -4,7 +4,7 @@ import { devicesMax, roomCheckPlane } from "../../lib/protocol/lab/room-check";
 import { socketPath } from "../../lib/protocol/lab/wire";
 import { test } from "./story";
 
-test("a device for which the room check has no place says so, and is in as soon as another leaves", async ({
+test("a full room check says so, and admits a waiting device when another leaves", async ({
   page,
   server,
 }) => {

@@ -22,7 +22,7 @@ test.afterAll(async () => {
   await redis.remove();
 });
 
-/** Writes ten times a second for a while; resolves to the longest time between two writes that were saved. */
+/** Writes ten times a second and resolves with the longest gap between acknowledgements. */
 function longestOutage({ page }: Tab, forMs: number): Promise<number> {
   return page.evaluate(async (lastsMs) => {
     const { faultline } = window as unknown as {
@@ -40,7 +40,7 @@ function longestOutage({ page }: Tab, forMs: number): Promise<number> {
   }, forMs);
 }
 
-test("the tabs of a class go on at another server when theirs is killed", async ({ context }) => {
+test("a class fails over to another lab server when its own is killed", async ({ context }) => {
   const lab = await createLab(balancer, { preset: "postgres-sync", sites: 2 });
   const tabs = await openClass(context, balancer, lab, 2);
   await meshed(tabs);

@@ -13,7 +13,7 @@ function conflictsOf(page: Page) {
   return page.getByRole("region", { name: "Conflicts to resolve" });
 }
 
-test("two sites write one key across a cut: a student keeps one value, another writes the merged one", async ({
+test("siblings from a partition are resolved by choosing one, entering a merged value or adding a rule", async ({
   context,
   server,
 }) => {
@@ -47,7 +47,7 @@ test("two sites write one key across a cut: a student keeps one value, another w
     await expect(conflictsOf(tab.page)).toContainText("had not read");
   }
 
-  // By keyboard alone: one of the two is kept, and every site has it and says who settled it.
+  // Choose a sibling by keyboard. Every site converges and shows how it was resolved.
   await conflictsOf(first.page).getByRole("button", { name: "Keep 305 for room" }).focus();
   await first.page.keyboard.press("Enter");
   for (const tab of [first, second]) {
@@ -66,7 +66,7 @@ test("two sites write one key across a cut: a student keeps one value, another w
     );
   await expect(conflictsOf(second.page)).toContainText("No key has conflicting values");
 
-  // The class writes its own rule, and from now on nobody need be asked about carts.
+  // An application rule then merges carts automatically.
   await answer(console, "keeping siblings for the client", "application rules");
   await console.getByRole("button", { name: "0 merge rules" }).click();
   await console.getByRole("button", { name: "Add a rule" }).click();
@@ -91,7 +91,7 @@ test("two sites write one key across a cut: a student keeps one value, another w
   }
 });
 
-test("couchdb: a branch that is not shown is kept, until a student keeps the one that is", async ({
+test("couchdb: the losing branch is retained until a student resolves the conflict", async ({
   context,
   server,
 }) => {
@@ -105,7 +105,7 @@ test("couchdb: a branch that is not shown is kept, until a student keeps the one
   await command(server, lab, { do: "heal" });
   const open = conflictsOf(second.page).getByRole("region", { name: "Resolve room" });
   await expect(open).toContainText("has a winning revision and 1 conflicting branch");
-  // The class reads it from the projector, without the values.
+  // The projector reports the conflict without the values.
   const screen = await context.newPage();
   await screen.goto(`${server.origin}/screen/${lab.code}`);
   await expect(screen.getByText(/'s write is shown, .*'s is hidden\./).first()).toBeVisible();
@@ -117,7 +117,7 @@ test("couchdb: a branch that is not shown is kept, until a student keeps the one
   }
 });
 
-test("riak: both sides of a cut accept a write by stand-ins, and a student settles what stands side by side", async ({
+test("riak: a sloppy quorum accepts writes on both sides of a partition, and a student resolves the siblings", async ({
   context,
   server,
 }) => {
@@ -135,7 +135,7 @@ test("riak: both sides of a cut accept a write by stand-ins, and a student settl
     [sides[1], "305"],
   ] as const) {
     const [writer] = side as [Tab, Tab];
-    // A site is stood in for once it has been silent for long enough.
+    // Fallback sites are used only after the failure timeout.
     await expect.poll(async () => (await run(writer, "get", "room")).status, { timeout: 15_000 }).toBe("ok");
     expect((await run(writer, "put", "room", room)).status).toBe("ok");
   }
@@ -149,7 +149,7 @@ test("riak: both sides of a cut accept a write by stand-ins, and a student settl
   await expect(conflictsOf(settler.page)).toContainText("No key has conflicting values");
 });
 
-/** The tabs that own a key: as many as have it once everything was handed over. */
+/** Waits until hinted handoff leaves the key on exactly `count` sites, and returns their tabs. */
 async function holdersOf(tabs: readonly Tab[], key: string, count: number): Promise<readonly Tab[]> {
   let holders: readonly Tab[] = [];
   await expect

@@ -5,17 +5,17 @@ import { chromium, expect } from "@playwright/test";
 import { findChromium, flags } from "../find-chromium";
 import { test } from "./story";
 
-/** What a school's policy does to a browser: no page may keep anything, and asking for storage throws. */
+/** Chromium preferences that block site data, as a school policy might. Accessing storage throws. */
 const noSiteData = { profile: { default_content_setting_values: { cookies: 2 } } };
 
-test("where a browser may keep no site data a class is led, watched and joined, a lesson is opened, and the console says what is lost", async ({
+test("with site data blocked, console, projector, seat and lesson editor work, and the console shows a warning", async ({
   server,
 }) => {
   const profile = mkdtempSync(join(tmpdir(), "faultline-profile-"));
   mkdirSync(join(profile, "Default"));
   writeFileSync(join(profile, "Default", "Preferences"), JSON.stringify(noSiteData));
   const executablePath = findChromium() ?? chromium.executablePath();
-  // The shell without windows knows no such setting.
+  // The headless shell ignores this preference, so use full Chromium.
   const context = await chromium.launchPersistentContext(profile, { executablePath, args: flags });
   const teacher = await context.newPage();
   await teacher.goto(server.origin);

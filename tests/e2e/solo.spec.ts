@@ -2,7 +2,7 @@ import { expect, type Page } from "@playwright/test";
 import { presets } from "../../lib/scenario/presets/all";
 import { test } from "./story";
 
-/** What this page gives to scripts, as far as it is used here. */
+/** The part of the page's scripting API that these tests use. */
 type SoloScript = {
   readonly ready: Promise<void>;
   readonly pause: () => void;
@@ -11,7 +11,7 @@ type SoloScript = {
   readonly scenario: () => Promise<{ readonly durationMs: number }>;
 };
 
-/** A new run of one's own, as soon as its first leader stands, with its time standing still. */
+/** Opens a new run and pauses it once it has a primary. */
 async function openPaused(page: Page, origin: string): Promise<void> {
   await page.goto(`${origin}/solo`);
   await expect(page.getByRole("group", { name: "Frankfurt", exact: true })).toHaveText(/primary/);
@@ -22,7 +22,7 @@ async function openPaused(page: Page, origin: string): Promise<void> {
   });
 }
 
-test("one person breaks a cluster, goes back, and sends a link that shows the same", async ({
+test("a user breaks and heals a cluster, shares the run by link and compares systems", async ({
   server,
   page,
   context,
@@ -31,7 +31,7 @@ test("one person breaks a cluster, goes back, and sends a link that shows the sa
   await page.goto(`${server.origin}/solo`);
   const city = (name: string) => page.getByRole("group", { name, exact: true });
   await expect(city("Frankfurt")).toHaveText(/primary/);
-  // Time stands still meanwhile: an outage lasts some seconds, however slowly somebody clicks.
+  // Pause, so that slow clicks cannot miss the short outage.
   await page.getByRole("button", { name: "Pause playback" }).click();
   await page.getByRole("button", { name: /^Frankfurt/ }).click();
   await page.getByRole("button", { name: "Isolate" }).click();
@@ -62,12 +62,12 @@ test("one person breaks a cluster, goes back, and sends a link that shows the sa
   await page.getByRole("button", { name: "What if?" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toContainText("Your system lost");
   await expect(page.getByRole("row", { name: /^etcd/ })).toBeVisible();
-  // Some ten seconds of work for one core, which other tests may be using: how long it takes, the benchmark says.
+  // About 10 s of CPU time on a core shared with other tests. The benchmark measures the speed.
   await expect(page.getByText("Simulating the other systems…")).toHaveCount(0, { timeout: 150_000 });
-  // Its own row, and one for every other system: all of them can run five cities.
+  // One row per preset, since all of them support five cities.
   const systems = page.getByRole("row").filter({ has: page.getByRole("cell") });
   await expect(systems).toHaveCount(presets.length);
-  // What is like its own stands first; the rest is found by a question, or by name.
+  // Similar systems come first. The rest can be grouped or searched.
   await expect(systems.nth(0)).toContainText("yours");
   await expect(systems.nth(1)).toContainText(/Redis|MySQL|keepalived/);
   await page.getByLabel("Sort or group systems").selectOption("Can acknowledged writes be lost?");
@@ -76,7 +76,7 @@ test("one person breaks a cluster, goes back, and sends a link that shows the sa
   await expect(systems).toHaveCount(2);
 });
 
-test("on a phone the map stays where it is when something breaks, and What if? shows at once what is lost", async ({
+test("on a phone a fault does not shift the map, and What if? shows losses without scrolling", async ({
   server,
   page,
 }) => {
@@ -93,7 +93,7 @@ test("on a phone the map stays where it is when something breaks, and What if? s
     });
     await expect(page.getByText("Nobody can write")).toBeVisible();
     await expect(page.getByRole("button", { name: "Heal everything" })).toBeInViewport({ ratio: 1 });
-    // The other systems come a few seconds after the page.
+    // The presets load lazily.
     await expect(page.getByRole("option", { name: /^etcd/ })).toBeAttached();
     expect(await map.boundingBox()).toEqual(before);
   }
@@ -104,7 +104,7 @@ test("on a phone the map stays where it is when something breaks, and What if? s
   await expect(page.getByRole("columnheader", { name: "longest wait" })).toBeInViewport({ ratio: 1 });
 });
 
-test("what is shared before the last action opens, can be shared again from there, and asked what if", async ({
+test("a link copied before the last action keeps the whole run when reshared and in What if?", async ({
   server,
   page,
 }) => {
@@ -133,12 +133,12 @@ test("what is shared before the last action opens, can be shared again from ther
   await expect(page.getByRole("row", { name: /^etcd/ })).toBeVisible({ timeout: 60_000 });
 });
 
-test("a mark of a loss opens why it happened: the diagram, the same as a list, and what else was broken", async ({
+test("a loss marker opens its explanation: a diagram, an event list and the violated guarantees", async ({
   server,
   page,
 }) => {
   await openPaused(page, server.origin);
-  // Frankfurt’s own people still reach it while nobody else does: what it saves then is lost with it.
+  // Frankfurt's local clients still reach it, so the writes it acknowledges are lost in the failover.
   await page.evaluate(() => {
     const run = Reflect.get(window, "faultline") as unknown as SoloScript;
     run.goTo(5000);
@@ -166,7 +166,7 @@ test("a mark of a loss opens why it happened: the diagram, the same as a list, a
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
 });
 
-test("a window twice as large shows the same twice as large, a city's card and the bar of time too", async ({
+test("the layout scales with the window, including the city card and the timeline", async ({
   server,
   page,
 }) => {
@@ -185,7 +185,7 @@ test("a window twice as large shows the same twice as large, a city's card and t
   for (const [n, width] of small.entries()) expect(Math.abs((large[n] ?? 0) / width - 2)).toBeLessThan(0.1);
 });
 
-test("a story is chosen from the list, tells what happens when it happens, and rests at its end", async ({
+test("a scenario from the list narrates events as they happen and pauses at its end", async ({
   server,
   page,
 }) => {
@@ -201,15 +201,15 @@ test("a story is chosen from the list, tells what happens when it happens, and r
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();
 });
 
-test("a broken link says so, and a new run is one press away", async ({ server, page }) => {
+test("a broken link shows an error and offers a new run", async ({ server, page }) => {
   await page.goto(`${server.origin}/solo#1abc`);
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("This run cannot be opened");
   await page.getByRole("button", { name: "Start a new run" }).click();
   await expect(page.getByRole("group", { name: "Lagos", exact: true })).toHaveText(/replica/);
 });
 
-test("the map is there before the run's Worker has said a word", async ({ server, page }) => {
-  // Its program never arrives.
+test("the map renders before the simulation Worker responds", async ({ server, page }) => {
+  // Stall the Worker's script.
   await page.route(/desk-worker/, () => {});
   await page.goto(`${server.origin}/solo`);
   await expect(page.getByRole("group", { name: "Frankfurt", exact: true })).toHaveText(/primary/);

@@ -2,12 +2,11 @@ import { test as base } from "@playwright/test";
 import { type LabServer, startLabServer } from "./lab-server";
 
 /**
- * A story with a lab server, which it may kill and start again. Stories have labs of their own, so those that one
- * worker runs share the server; after a story that failed there is a new worker, and with it a new server.
+ * Playwright's `test` with a lab server that tests may kill and restart. Each test creates its own labs, so a
+ * worker's tests share one server. After a failure Playwright starts a new worker, and so a new server.
  */
 export const test = base.extend<{ emptyRoom: null }, { server: LabServer }>({
-  // Playwright closes only the context that it has made. A class in contexts of its own would go on running,
-  // and take the processor from every later story of this worker.
+  // Playwright closes only its own context. Seats in other contexts would keep running and slow down later tests.
   emptyRoom: [
     async ({ browser }, use) => {
       await use(null);

@@ -1,7 +1,7 @@
 import { type Browser, type BrowserContext, expect, type Page } from "@playwright/test";
 import type { CreatedLab, LabServer } from "./lab-server";
 
-/** What `window.faultline` gives on a seat, as far as the stories use it (`lib/session/scripting.ts`). */
+/** The part of a seat's `window.faultline` API that the tests use. */
 type SeatScript = {
   ready: Promise<unknown>;
   site: string;
@@ -38,7 +38,7 @@ export async function openSeat(context: BrowserContext, url: string): Promise<Ta
   return { page, site: await siteOf(page) };
 }
 
-/** Waits until the page's seat is ready and tells which site it runs. */
+/** Waits until the seat is ready and returns its site. */
 export async function siteOf(page: Page): Promise<string> {
   await page.waitForFunction(() => "faultline" in window);
   return page.evaluate(async () => {
@@ -74,7 +74,7 @@ export async function openSeparateClass(
   return tabs;
 }
 
-/** Opens what a student has one tap away: the city as an instrument. */
+/** Opens each seat's Details view. */
 export async function openDetails(...tabs: readonly Pick<Tab, "page">[]): Promise<void> {
   for (const { page } of tabs) {
     await page.getByRole("button", { name: "Details" }).click();
@@ -82,7 +82,7 @@ export async function openDetails(...tabs: readonly Pick<Tab, "page">[]): Promis
   }
 }
 
-/** The seat's own account of itself. */
+/** Reads the seat's state through its scripting API. */
 export function state(tab: Pick<Tab, "page">): Promise<SeatState> {
   return tab.page.evaluate(() => (window as unknown as { faultline: SeatScript }).faultline.state());
 }
@@ -107,7 +107,7 @@ export async function until(tab: Tab, what: string, probe: (seat: SeatState) => 
     .poll(
       async () => {
         last = await state(tab);
-        // A failure prints what it received: the state that the tab was left in.
+        // Return the state instead of false, so that a failure prints it.
         return probe(last) || last;
       },
       { message: `${tab.site}: ${what}`, timeout: 30_000, intervals: [100] },
@@ -117,7 +117,7 @@ export async function until(tab: Tab, what: string, probe: (seat: SeatState) => 
   return last;
 }
 
-/** Waits until every tab has a link that works to every other. */
+/** Waits until the tabs form a full mesh, optionally over the given path. */
 export async function meshed(tabs: readonly Tab[], via?: string): Promise<void> {
   for (const tab of tabs) {
     await until(tab, "linked with every other tab", ({ links }) => {
@@ -127,7 +127,7 @@ export async function meshed(tabs: readonly Tab[], via?: string): Promise<void> 
   }
 }
 
-/** The tab whose site is primary now. */
+/** Waits until one of the tabs is primary and returns it. */
 export async function primaryOf(tabs: readonly Tab[]): Promise<Tab> {
   let found: Tab | undefined;
   async function isFound(): Promise<boolean> {
@@ -139,7 +139,7 @@ export async function primaryOf(tabs: readonly Tab[]): Promise<Tab> {
   return found;
 }
 
-/** Retries a write until it is acknowledged, as a patient client would. */
+/** Retries a write until it is acknowledged. */
 export async function putUntilOk(tab: Tab, key: string, value: unknown): Promise<OpResult> {
   let last: OpResult | null = null;
   await expect

@@ -3,7 +3,7 @@ import { command, createLab } from "./lab-server";
 import { test } from "./story";
 import { meshed, openClass, pressNext, showTakeaway, until } from "./tabs";
 
-/** As somebody who has no pointer gets there. */
+/** Presses Tab until the control has focus. */
 async function tabTo(control: Locator): Promise<void> {
   await expect(control).toBeEnabled({ timeout: 30_000 });
   await expect(async () => {
@@ -12,7 +12,7 @@ async function tabTo(control: Locator): Promise<void> {
   }).toPass({ intervals: [0], timeout: 10_000 });
 }
 
-test("a teacher rehearses an act: bots fill the class, the space bar leads, and a student has only a keyboard", {
+test("a teacher rehearses an act with bots and the space bar, while a student uses only the keyboard", {
   tag: "@long",
 }, async ({ browser, page, server }) => {
   const lab = await createLab(server, { lesson: "taster" });
@@ -53,7 +53,7 @@ test("a teacher rehearses an act: bots fill the class, the space bar leads, and 
   );
 });
 
-test("a line through the room shows both sides before it cuts; one button heals links, clocks and crashes", async ({
+test("the partition line previews both sides, and one button heals links, clocks and crashes", async ({
   context,
   server,
 }) => {
@@ -65,7 +65,7 @@ test("a line through the room shows both sides before it cuts; one button heals 
   const line = console.getByRole("slider", { name: "Partition line" });
   await line.focus();
   await console.keyboard.press("ArrowUp");
-  // A clicker's key is the line's own here: it tilts it, and cuts nothing.
+  // While the line has focus, this key tilts it instead of triggering Next.
   await console.keyboard.press("ArrowRight");
   await expect(line).toHaveAttribute("aria-valuetext", /1 city.*2 cities|2 cities.*1 city/);
   await console.getByRole("button", { name: /^Next/ }).click();
@@ -84,10 +84,7 @@ test("a line through the room shows both sides before it cuts; one button heals 
     await expect(console.getByRole("button", { name })).toHaveAttribute("aria-pressed", "false");
 });
 
-test("an act that is meant for more cities than are here says so, and one press fills it with bots", async ({
-  page,
-  server,
-}) => {
+test("an act with too few cities says so and offers to add bots", async ({ page, server }) => {
   const lab = await createLab(server, { lesson: "consensus" });
   await page.goto(lab.consoleUrl);
   await command(server, lab, { do: "addBots", count: 3 });

@@ -5,7 +5,7 @@ import { test } from "./story";
 import { siteOf } from "./tabs";
 import { startTranslator } from "./translator";
 
-// The imitation translates into capitals, so text in capitals is both current and translated.
+// The fake translator upper-cases text, so text in capitals is both current and translated.
 
 async function openTranslated(context: BrowserContext, url: string): Promise<Page> {
   const page = await context.newPage();

@@ -27,7 +27,7 @@ test.afterAll(async () => {
   await server.close();
 });
 
-test("students behind closed networks replicate through a TURN server that knows no accounts", async ({
+test("seats on restrictive networks replicate through a TURN server with shared-secret authentication", async ({
   context,
 }) => {
   await context.addInitScript(() => {

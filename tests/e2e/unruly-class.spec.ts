@@ -8,7 +8,7 @@ import { run, siteOf, until } from "./tabs";
 
 const expect = base.configure({ timeout: 60_000 });
 
-/** The seed fixes what each student does in which order. How that meets the lesson's timers varies from run to run. */
+/** The seed fixes the order of the students' actions, but not how they interleave with the lesson's timers. */
 const seed = Number(process.env.FAULTLINE_UNRULY_SEED ?? 1);
 /** It begins with the task's key, so its writes take the same route as votes. Unlike votes, they can be told apart. */
 const key = "votes-ledger";
@@ -18,7 +18,7 @@ type Student = {
   readonly phone: Phone;
   readonly city: string;
   is: "here" | "closed" | "asleep" | "offline";
-  /** The test's own ledger: the elements that this student was told were saved in the present act. */
+  /** The test's own ledger: the elements acknowledged to this student in the current act. */
   acknowledged: string[];
 };
 

@@ -3,7 +3,7 @@ import { createLab, startLabServer } from "./lab-server";
 import { makeNextVersion } from "./next-version";
 import { meshed, openClass, openSeat, primaryOf, putUntilOk, siteOf, type Tab, until } from "./tabs";
 
-test("when the server is upgraded under a class, its tabs load themselves anew, keep their seats, data and what was typed, and understand a newcomer", async ({
+test("after a server upgrade, tabs reload, keep their seats, data and drafts, and replicate with a new tab", async ({
   browser,
   context,
 }) => {

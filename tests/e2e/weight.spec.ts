@@ -7,7 +7,7 @@ import { openSeat, putUntilOk } from "./tabs";
 /** The first-load budget in KB for one system of each mode. Yjs is the largest part that any seat loads. */
 const systems = { "postgres-async": 360, "etcd-raft": 360, yjs: 410, "cassandra-one": 360 };
 
-/** The scripts of a page by name, in bytes as they came. */
+/** The compressed size in bytes of each loaded script, by URL. */
 async function scriptsOn(page: Page): Promise<ReadonlyMap<string, number>> {
   const sizes = await page.evaluate(() => {
     const files = performance.getEntriesByType("resource") as PerformanceResourceTiming[];
@@ -44,12 +44,9 @@ test("a seat's first load is at most 360 KB in total, or 410 KB with Yjs", async
   }
 });
 
-test("who types the code loads next to nothing on the front page that the seat does not need too", async ({
-  page,
-  server,
-}) => {
+test("the front page loads under 15 KB of scripts that the seat does not reuse", async ({ page, server }) => {
   const lab = await createLab(server, { sites: 1 });
-  // A laptop has the map too.
+  // Phone size, because a laptop also loads the map.
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(server.origin);
   await page.getByLabel("Code from the screen").fill(lab.code);
@@ -60,20 +57,17 @@ test("who types the code loads next to nothing on the front page that the seat d
   const [again, only] = [true, false].map((isNeeded) =>
     kilobytesOf([...before].filter(([name]) => after.has(name) === isNeeded).map(([, size]) => size)),
   );
-  // What draws both pages, at least.
+  // At least the framework must be shared.
   expect(again).toBeGreaterThan(8);
   expect(only).toBeLessThan(15);
 });
 
-/** What a page loads until it shows what it is for. An old laptop reads each kilobyte of a script before it draws. */
+/** Initial script budgets in KB. Parsing scripts delays the first render on an old laptop. */
 const atMost = { "/solo": 225, "/docs/presets": 150 };
 
-test("/solo has loaded at most 225 KB of scripts when its map is there, and the docs 150 KB", async ({
-  page,
-  server,
-}) => {
+test("initial scripts are at most 225 KB for /solo and 150 KB for the docs", async ({ page, server }) => {
   for (const [path, kilobytes] of Object.entries(atMost)) {
-    // What runs the cluster is another program; what waits for a press comes after the map.
+    // Count only the scripts in the HTML, which excludes the Worker and lazy chunks.
     const html = await (await page.request.get(`${server.origin}${path}`)).text();
     const named = [...html.matchAll(/(?:src|href)="([^"]+\.js)"(?![^>]*noModule)/g)].map(
       ([, script = ""]) => script,
