@@ -12,7 +12,7 @@ import { origin } from "@/lib/protocol/position";
 import { cities } from "@/lib/scenario/cities";
 import { resolveCluster } from "@/lib/scenario/cluster";
 
-/** Pictures of labs made up for a test or a drawing, in the shapes that a server sends. */
+/** Builders of lab snapshots for tests and screenshots. */
 const ids =
   "mumbai london helsinki istanbul almaty beijing tokyo montreal lima sao-paulo lagos nairobi singapore sydney";
 export const fourteen = ids.split(" ") as SiteId[];
@@ -48,7 +48,7 @@ export function aSite(id: SiteId, more: Partial<SitePicture> = {}): SitePicture 
   };
 }
 
-/** A pod at work whose first site leads. */
+/** A serving pod. Its primary is the first site with that role. */
 export function aPod(
   sites: readonly SitePicture[],
   more: Partial<PodPicture> = {},
@@ -99,7 +99,7 @@ const acts = [
   act("own", "Your own system", "etcd", "systems"),
 ];
 
-/** A class in an act, by its index; `results` are those of the acts from the first. */
+/** A lesson at the act with this index, or in the lobby for null. `results` overrides the acts in order. */
 export function aLesson(
   index: number | null,
   now: Partial<NonNullable<LessonPicture["act"]>> = {},

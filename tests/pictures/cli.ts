@@ -6,8 +6,8 @@ import { serveGallery } from "./page";
 import { type PageState, type Surface, surfaces } from "./state";
 
 /**
- * `npm run pictures [-- WORD…]`: a picture of every state of every page, in both themes and all sizes, into the
- * folder `pictures/`, for people to look at. With words only the states whose names hold one of them.
+ * `npm run pictures [-- WORD…]` saves a screenshot of every page state, in each theme and size, to `pictures/` for
+ * visual review. Words filter the states by name.
  */
 const folder = "pictures";
 const words = process.argv.slice(2);
@@ -18,12 +18,12 @@ async function take(browser: Browser, origin: string, { state, surface, theme }:
   const page = await browser.newPage({
     viewport: { width, height },
     deviceScaleFactor: scale,
-    // The end state at once, as everywhere for who prefers it.
+    // Skips animations.
     reducedMotion: "reduce",
   });
   page.on("pageerror", (error) => process.stderr.write(`${state}: ${error.message}\n`));
   await page.goto(`${origin}/?state=${state}&theme=${theme}`, { waitUntil: "networkidle" });
-  // The land comes in a file of its own, a moment after the cities.
+  // The land outlines load lazily, after the cities.
   await page.waitForFunction(() =>
     [...document.querySelectorAll("svg[aria-label=Map] > defs")].every((defs) => defs.childElementCount > 0),
   );

@@ -8,7 +8,7 @@ import { priceOf } from "@/lib/tools/solo/price";
 import { aLab, aLesson, aPod, aResult, aSide, aSite, fourteen } from "./a-lab";
 import type { PageState } from "./state";
 
-/** The gallery has no bundled worker: the same simulator counts in the page. */
+/** Replaces the Worker, which the gallery does not bundle, by simulating on the main thread. */
 class PageWorker {
   onmessage: ((event: { data: Tried }) => void) | null = null;
   postMessage({ name, cluster, sites }: Trial): void {
@@ -25,7 +25,7 @@ const client: LabClient = {
   close: () => undefined,
 };
 
-/** What a teacher does first: presses what is called so, or keys on what has the focus. */
+/** A set-up action: click the element with this label, or send a key to it. */
 type Deed = { readonly press: string } | { readonly key: string; readonly on: string };
 
 function named(name: string): HTMLElement | SVGElement | undefined {
@@ -95,7 +95,7 @@ const inAct = aLab({
     isStopped: false,
   },
 });
-/** Its leader is cut off from all its copies, and goes on saying yes. */
+/** The primary is partitioned from all replicas but still acknowledges writes. */
 const leaderAlone: LabPicture = {
   ...inAct,
   pods: [
@@ -130,7 +130,7 @@ const small = aPod(
 );
 const plain = aLab({ cities: [], pods: [small] });
 
-/** The teacher's page: in an act, before the first one, without a lesson, and the workbench. */
+/** Console states: during an act, in the lobby, without a lesson and in Details. */
 export const consoleStates: readonly PageState[] = [
   {
     name: "console",

@@ -1,7 +1,7 @@
 import { StrictMode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
-// In the page from the start, so that no picture is taken before the land is there.
+// Imported eagerly, so that no screenshot lacks the land outlines.
 import "@/app/_map/land";
 import { consoleStates } from "./console-states";
 import { homeStates } from "./home-states";
@@ -28,14 +28,14 @@ const states: readonly PageState[] = [
 const place = document.getElementById("root");
 const root = place === null ? null : createRoot(place);
 
-/** Draws one state from its beginning, in the place of the one before. */
+/** Mounts a state in place of the previous one. */
 function show(name: string): void {
   const state = states.find((each) => each.name === name);
   flushSync(() => root?.render(<StrictMode key={name}>{state?.draw()}</StrictMode>));
 }
 
 let shown = 0;
-/** Draws one page of a class at the n-th moment of the act that was played last. */
+/** Renders a page at the n-th moment of the last simulated act. */
 function showMoment(n: number, of: PageOf): void {
   shown += 1;
   flushSync(() => root?.render(<StrictMode key={shown}>{drawMoment(n, of)}</StrictMode>));
@@ -45,7 +45,7 @@ function showWithTexts(page: string, texts: TeacherTexts): void {
   flushSync(() => root?.render(<StrictMode key={page}>{pagesWith(texts)[page]}</StrictMode>));
 }
 
-/** `?state=screen-rift` is the page of one state. Every page says which there are, and shows them. */
+/** The API that tests call. `?state=screen-rift` selects the initial state. */
 Object.assign(window, { states: states.map(({ name, on }) => ({ name, on })), show });
 Object.assign(window, { actCount, play, showMoment, showWithTexts });
 show(new URLSearchParams(location.search).get("state") ?? "");

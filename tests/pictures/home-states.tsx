@@ -3,7 +3,7 @@ import Lessons from "@/app/lessons/page";
 import FrontPage from "@/app/page";
 import type { PageState } from "./state";
 
-/** The way in. */
+/** The front page and the lesson catalogue. */
 export const homeStates: readonly PageState[] = [
   {
     name: "home",

@@ -8,10 +8,10 @@ import type { LabPicture, PodPicture } from "../../lib/protocol/lab/picture";
 import { type City, cities } from "../../lib/scenario/cities";
 import { type ActReport, playAct } from "../../lib/tools/lesson/play";
 
-/** What everybody's pages are drawn from at one moment of a lesson. */
+/** The lab snapshot at one point in a lesson. */
 export type Moment = { readonly name: string; readonly lab: LabPicture };
 
-/** As many cities as make a class, those with the longest names. The first of them leads: one below the headline. */
+/** A worst case for layout: the cities with the longest names, led by Frankfurt, which lies under the headline. */
 const longest = [
   ...cities.filter(({ id }) => id === "frankfurt"),
   ...[...cities].sort((a, b) => b.city.length - a.city.length),
@@ -19,12 +19,12 @@ const longest = [
   .filter((city, i, all) => all.indexOf(city) === i)
   .slice(0, 12);
 
-/** Every act of the bundled lessons once, by the lesson's id and the act's place in it. */
+/** Each distinct act of the bundled lessons, by lesson id and index. */
 export const acts = bundledLessons
   .flatMap(({ id, lesson }) => lesson.acts.map((act, index) => ({ id, index, act: act.id })))
   .filter(({ act }, i, all) => all.findIndex((other) => other.act === act) === i);
 
-/** Everything that a class sees in one act, as it comes out when it is played: each state once, with its last figures. */
+/** Simulates an act and returns the last snapshot of each visually distinct state. */
 export function momentsOf({ id, index }: (typeof acts)[number]): readonly Moment[] {
   const lesson = lessonNamed(id);
   if (lesson === null) throw new Error(`no lesson ${id}`);
@@ -33,7 +33,7 @@ export function momentsOf({ id, index }: (typeof acts)[number]): readonly Moment
   let last: readonly [LessonState, PodPicture] | null = null;
   const look = (state: LessonState, picture: () => PodPicture) => {
     looks += 1;
-    // Twice a second is as often as a wall changes what it says.
+    // Sample twice a second: the projector's text changes no faster.
     if (looks % 5 !== 1 && state.run?.step !== "explain") return;
     const pod = picture();
     last = [state, pod];
@@ -51,7 +51,7 @@ function withResult(state: LessonState, { act, result }: ActReport): LessonState
   return { ...state, results: { ...state.results, [act]: { round, result } } };
 }
 
-/** What changes the look of a page and not only its figures. */
+/** A key that changes with the layout but not with the metrics. */
 function stateOf({ run }: LessonState, { view, sites, sides, outage, faults }: PodPicture): string {
   return JSON.stringify([
     ...[run?.step, view.primary, outage && outage.firstOkMs === null],
@@ -63,7 +63,7 @@ function stateOf({ run }: LessonState, { view, sites, sides, outage, faults }: P
 function labOf(lesson: Lesson, state: LessonState, pod: PodPicture): LabPicture {
   const { run } = state;
   const act = lesson.acts[run?.index ?? -1];
-  // Two of three have answered, each something else.
+  // Spread the predictions across all answers.
   const answers = Object.fromEntries(
     longest.map(({ id }, i) => [id, i % Math.max(1, act?.predict?.answers.length ?? 1)]),
   );

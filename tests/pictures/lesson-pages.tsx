@@ -9,13 +9,15 @@ import { Console } from "./console-states";
 import { acts, type Moment, momentsOf } from "./lesson-moments";
 import { customerSeat, siteSeat, stillSeat } from "./seat-fixtures";
 
-/** Whose page: the wall, the teacher's, or that of a student's city. */
+/** The projector, the console or a city's seat. */
 export type PageOf = "screen" | "console" | SiteId;
 
 export const actCount = acts.length;
 let moments: readonly Moment[] = [];
 
-/** Plays an act; each of its moments by name, with two students: who leads at first, and one who leads nothing. */
+/**
+ * Simulates an act and lists its moments, each with two seats to check: the initial primary, and a client or replica.
+ */
 export function play(index: number): { readonly name: string; readonly students: readonly SiteId[] }[] {
   const act = acts[index];
   moments = act === undefined ? [] : momentsOf(act);
@@ -26,7 +28,7 @@ export function play(index: number): { readonly name: string; readonly students:
   });
 }
 
-/** A page at the n-th moment of the act that was played last. */
+/** Renders a page at the n-th moment of the last simulated act. */
 export function drawMoment(n: number, of: PageOf): ReactNode {
   const lab = moments[n]?.lab;
   if (lab === undefined) return null;
@@ -37,14 +39,14 @@ export function drawMoment(n: number, of: PageOf): ReactNode {
   );
 }
 
-/** The answer of which most is to be said; null before the class is told what is true. */
+/** The wrong answer with the longest explanation, or null before the result is revealed. */
 function wrongest({ lesson }: LabPicture): number | null {
   const { whyNot = [] } = lesson?.acts[lesson.act?.index ?? -1] ?? {};
   const most = Math.max(0, ...whyNot.map((why) => why.length));
   return most === 0 ? null : whyNot.findIndex((why) => why.length === most);
 }
 
-/** The seat of a city, which has done nothing yet. */
+/** A city's seat with no operations yet. */
 function seatIn(lab: LabPicture, city: SiteId): RunningSeat {
   const now = lab.lesson?.act;
   const side = lab.pods[0]?.sides.find(({ cities }) => cities.includes(city)) ?? null;

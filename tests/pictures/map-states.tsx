@@ -63,7 +63,7 @@ function Instrument() {
   );
 }
 
-/** The map alone, at its hardest: forty names, three sides, a half that cannot write. */
+/** The map's hardest layouts: forty labels, three sides, and a side that cannot write. */
 export const mapStates: readonly PageState[] = [
   {
     name: "map-rift",

@@ -151,7 +151,7 @@ const check = (name: string, its: Room): PageState => ({
   draw: () => <Checked room={its} />,
 });
 
-/** Before the bell and after it. */
+/** The room check and the class report. */
 export const reportStates: readonly PageState[] = [
   check("alone", room(1, { direct: "trying", directMs: null, labMs: null })),
   check("blocked", room(3, { direct: "blocked", directMs: null, labMs: 24 })),

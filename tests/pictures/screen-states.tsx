@@ -74,7 +74,7 @@ function torn(one: Parameters<typeof aSide>[2], other: Parameters<typeof aSide>[
   );
 }
 
-/** A class of bots and one student, as every rehearsal has it: the leader lies in the middle of its copies. */
+/** The cities of a rehearsal (one student plus bots), where the primary is surrounded by its replicas on the map. */
 const rehearsing =
   "mumbai frankfurt lagos cape-town jakarta sydney tokyo honolulu oregon virginia lima".split(
     " ",
@@ -94,7 +94,7 @@ const cutOff = aPod(
   },
 );
 
-/** Where a majority decides, five of a class vote and the others learn from them. */
+/** Under consensus, five sites are voters and the rest are learners. */
 const agreed = aPod([leader, ...copies], {}, "etcd-raft");
 const { cluster } = agreed.view;
 const fiveDecide = {
@@ -104,7 +104,7 @@ const fiveDecide = {
 
 const fullClass = cities.slice(0, 40).map(({ id }) => id);
 
-/** A class of forty, of which so many are asked to carry out a step. A third of them have. */
+/** A class of forty, of which `count` are prompted for a hands-on step. A third have done it. */
 function asking(verb: HandStep["do"], count: number): LabPicture {
   const byHand = {
     do: verb,
@@ -322,11 +322,11 @@ const labs: Readonly<Record<string, LabPicture>> = {
 };
 
 const origin = "http://lab.example.edu";
-/** From north to south, as a room is cut. */
+/** Sorted from north to south, to be partitioned by latitude. */
 const forty = [...cities.slice(0, 40)].sort((a, b) => b.lat - a.lat).map(({ id }) => id);
 const halves = [forty.slice(0, 20), forty.slice(20)] as const;
 
-/** Forty cities that save 300 votes a second, cut and whole by turns, as the n-th picture of five a second has them. */
+/** The n-th snapshot (five per second) of forty cities at 300 votes per second, alternately partitioned and healed. */
 function busyLab(n: number): LabPicture {
   const isCut = n % 50 >= 25;
   const saved = 30 * (n % 25);
@@ -351,7 +351,7 @@ function busyLab(n: number): LabPicture {
   });
 }
 
-/** A projector that shows its next picture whenever the window hears "picture". */
+/** A projector that advances one snapshot on each "picture" window event. */
 function Busy() {
   const [n, setN] = useState(25);
   useEffect(() => {

@@ -210,7 +210,7 @@ function factsOf(id: SiteId, picture: LabPicture) {
 
 type Change = Omit<Partial<SiteSeat>, "engine"> & { readonly engine?: Partial<EngineSnapshot> };
 
-/** A seat that runs the site of this city in the picture's first pod. */
+/** A seat that runs this city's site in the snapshot's first pod. */
 export function siteSeat(id: string, picture: LabPicture, { engine, ...more }: Change = {}): SiteSeat {
   const [first] = picture.pods;
   if (first === undefined) throw new Error("no pod");
@@ -254,7 +254,7 @@ const refused = {
   tookMs: 0,
 } as const;
 
-/** A seat that does nothing: a picture of it is taken, and nobody taps. */
+/** A no-op seat for static rendering. */
 export const stillSeat: Seat = {
   store: { get: () => ({ phase: "joining", trouble: null }), subscribe: () => () => undefined },
   look: () => ({ phase: "joining", trouble: null }),

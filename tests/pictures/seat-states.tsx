@@ -37,7 +37,7 @@ function now(name: string, view: RunningSeat): PageState {
   return { name: `seat-${name}`, on: both, draw };
 }
 
-/** A page that has seen its network torn, and whole again. */
+/** Renders a seat during a partition, then after it heals. */
 function Healed({ before, after }: { readonly before: RunningSeat; readonly after: RunningSeat }) {
   const [view, setView] = useState(before);
   useEffect(() => setView(after), [after]);
@@ -89,7 +89,7 @@ const question = {
   answers: ["Yes, all of them", "No, a few are lost", "No, all are lost"],
   soon: "In a moment we crash the leader.",
 };
-/** The result is on the wall. */
+/** A lab whose act has a result. */
 const told = lab([pod("postgres-async", "mumbai")], {
   acts: [
     {
@@ -137,7 +137,7 @@ const page = lines.map((line, i) => ({ line, by: by[i] ?? "" }));
 const book = { do: "book", ask: "Which seat do you take?", key: "seat", by: "site" } as const;
 const write = { do: "write", ask: "What else do we pack?", key: "page", by: "site" } as const;
 
-/** Everything that a student's page can be about. */
+/** Every state of a student's page. */
 export const seatStates: readonly PageState[] = [
   ...seatLimitStates,
   now("lobby", waitingSeat("nairobi", lab([]))),

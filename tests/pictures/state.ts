@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 
-/** Where a picture is taken: a projector, a laptop, or a phone held upright. */
+/** Viewport and themes for each device. `wall` is the projector. */
 export const surfaces = {
   wall: { width: 1920, height: 1080, scale: 1, themes: ["projector", "projector-dark"] },
   laptop: { width: 1366, height: 768, scale: 1, themes: ["light", "dark"] },
@@ -8,7 +8,7 @@ export const surfaces = {
 } as const;
 export type Surface = keyof typeof surfaces;
 
-/** One state of one page, drawn with the product's own components from a picture made up for it. */
+/** One state of a page, rendered by the product's components from fixture data. */
 export type PageState = {
   readonly name: string;
   readonly on: readonly Surface[];

@@ -4,7 +4,7 @@ type Box = {
   readonly right: number;
   readonly bottom: number;
 };
-/** A text or a mark on a page, by what a person sees of it. */
+/** The visible bounds of a text or a city marker. */
 type Seen = Box & {
   readonly name: string;
   readonly element: Element;
@@ -12,8 +12,8 @@ type Seen = Box & {
 };
 
 /**
- * Which texts and marks of the page touch each other, or reach over its edge: one line each. It runs in the page, and
- * so has all that it needs within itself. Letters are measured by their ink, since lines may stand closer than type is high.
+ * Lists texts and markers that overlap or leave the viewport. It is serialised into the page, so it must be
+ * self-contained. Text is measured by its glyph bounds, because tightly set line boxes can overlap harmlessly.
  */
 export function touching(): string[] {
   const pen = document.createElement("canvas").getContext("2d");
@@ -21,7 +21,7 @@ export function touching(): string[] {
   if (pen === null || root === null) return ["nothing to look at"];
   const inks = new Map<string, { up: number; down: number }>();
 
-  /** How far the letters of a text reach above and below the line that they stand on, for type of height 1. */
+  /** The empty space above and below a text's glyphs. */
   function inkOf(text: string, style: CSSStyleDeclaration): { up: number; down: number } {
     const font = `${style.fontWeight} 100px ${style.fontFamily}`;
     const known = inks.get(font + text);
@@ -34,7 +34,7 @@ export function touching(): string[] {
       fontBoundingBoxDescent,
     } = pen.measureText(style.textTransform === "uppercase" ? text.toUpperCase() : text);
     const whole = fontBoundingBoxAscent + fontBoundingBoxDescent;
-    // As shares of the box that a browser draws around a line.
+    // As fractions of the font's bounding box.
     const ink = {
       up: (fontBoundingBoxAscent - actualBoundingBoxAscent) / whole,
       down: (fontBoundingBoxDescent - actualBoundingBoxDescent) / whole,
@@ -43,7 +43,7 @@ export function touching(): string[] {
     return ink;
   }
 
-  /** What is written for ears, or hidden, or clipped away whole. */
+  /** False for hidden, clipped and screen-reader-only elements. */
   function isSeen(element: Element): boolean {
     if (!element.checkVisibility()) return false;
     for (let each: Element | null = element; each !== null && each !== root; each = each.parentElement) {
@@ -55,7 +55,7 @@ export function touching(): string[] {
     return true;
   }
 
-  /** Marks are as good as round. */
+  /** Treats markers as circles. */
   function isApart(a: Seen, b: Seen): boolean {
     if (a.left >= b.right || b.left >= a.right || a.top >= b.bottom || b.top >= a.bottom) return true;
     const [mark, other] = a.isMark ? [a, b] : [b, a];
@@ -76,7 +76,7 @@ export function touching(): string[] {
     return Math.hypot(x - near.x, y - near.y) >= r;
   }
 
-  /** What is left of a box within everything around it that scrolls, or ends in dots; null where nothing is. */
+  /** Clips a box to its scrolling or ellipsised ancestors. Null if nothing remains. */
   function shownOf(box: Box, element: Element): Box | null {
     let { left, top, right, bottom } = box;
     for (let each: Element | null = element; each !== null && each !== root; each = each.parentElement) {
@@ -104,7 +104,7 @@ export function touching(): string[] {
       if (shown !== null) seen.push({ name: `“${text}”`, ...shown, element, isMark: false });
     }
   }
-  // Every shape of a city, on the map and beside words.
+  // City markers, both on the map and inline.
   for (const mark of root.querySelectorAll(".pulse-once, .crown-once")) {
     const { left, top, right, bottom } = mark.getBoundingClientRect();
     if (isSeen(mark)) seen.push({ name: "a mark", left, top, right, bottom, element: mark, isMark: true });
@@ -121,7 +121,7 @@ export function touching(): string[] {
       found.add(`${a.name} touches ${b.name}`);
     }
   }
-  // In a torn world a name stands on its own side, whole.
+  // During a partition, each label must lie entirely on its own side of the rift.
   for (const part of root.querySelectorAll(".rift-part")) {
     const ground = part.querySelector<SVGGeometryElement>(".rift-sea");
     for (const text of part.querySelectorAll<SVGTextElement>(":scope > text")) {
