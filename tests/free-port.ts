@@ -2,10 +2,10 @@ import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { createServer } from "node:net";
 
-/** Below those that a system gives away by itself: else somebody may get a server's port before it starts, or starts again. */
+/** Below the ephemeral range, so the OS cannot hand out a server's port before it starts or while it restarts. */
 const [lowest, count] = [20_000, 10_000];
 
-/** A port, of TCP and of UDP, on which nobody listened a moment ago. */
+/** Finds a port that is currently free for both TCP and UDP. */
 export async function freePort(): Promise<number> {
   const port = lowest + Math.floor(Math.random() * count);
   return (await isFree(port)) ? port : freePort();

@@ -2,20 +2,20 @@ import { request as ask, createServer, type IncomingMessage } from "node:http";
 import { type AddressInfo, connect } from "node:net";
 import type { Duplex } from "node:stream";
 
-/** What a proxy does with whoever asks for a WebSocket; one that swallows it neither opens it nor hangs up. */
+/** How the proxy handles a WebSocket upgrade: forwards it, closes it, or leaves it hanging. */
 type Treatment = "carries" | "refuses" | "swallows";
 
 export type SchoolProxy = {
   readonly origin: string;
   readonly treat: (treatment: Treatment) => void;
-  /** How many WebSockets were treated so. */
+  /** The number of upgrades handled this way. */
   readonly count: (treatment: Treatment) => number;
-  /** The transport with which each connection of Socket.IO was begun, in their order. */
+  /** The initial transport of each Socket.IO connection, in order. */
   readonly beginnings: () => readonly string[];
   readonly close: () => void;
 };
 
-/** A school's proxy before the lab server at `port`: it passes requests on, and does as it likes with WebSockets. */
+/** A restrictive proxy in front of the lab server at `port`. It forwards HTTP; WebSocket handling is configurable. */
 export async function startSchoolProxy(port: number, treatment: Treatment): Promise<SchoolProxy> {
   let now = treatment;
   const counts = { carries: 0, refuses: 0, swallows: 0 };

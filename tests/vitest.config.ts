@@ -36,9 +36,9 @@ function inNode(
 export default defineConfig({
   resolve: { alias: { "@": process.cwd() } },
   test: {
-    // By itself Vitest leaves one core to whoever watches, which on two cores is half of them.
+    // By default Vitest leaves one core idle, which is half of a two-core machine.
     maxWorkers: availableParallelism(),
-    // What a test waits for comes when a busy machine gets to it. A limit is for what will never come.
+    // Generous timeouts, meant to catch hangs but not slow machines.
     testTimeout: 600_000,
     hookTimeout: 600_000,
     expect: { poll: { interval: 20, timeout: 180_000 } },
@@ -56,7 +56,7 @@ export default defineConfig({
       inNode("failover", { include: [failover] }),
       {
         extends: true,
-        // Found only when a test imports them, they would make Vite reload the page in the middle of a run.
+        // Pre-bundled, because discovering them during a test makes Vite reload the page.
         optimizeDeps: {
           include: [
             "yjs",
