@@ -235,7 +235,7 @@ test("redis-sentinel: seats show their sentinel's failure verdicts and votes", a
   await command(server, scene.lab, { do: "isolate", site: primary.site });
   const successor = await agreedPrimary(scene.tabs.filter((tab) => tab !== primary));
   const beliefs = successor.page.getByRole("region", { name: "Failure detector" });
-  await expect(beliefs).toContainText(`${cityOf(primary)}down`);
+  await expect(beliefs).toContainText(new RegExp(`${cityOf(primary)}(suspected|agreed) down`));
   await expect(beliefs).toContainText(/last voted for \w+, in epoch/);
   // Without fencing, the isolated primary keeps its role and keeps acknowledging writes.
   expect((await run(primary, "put", "zombie", 1)).status).toBe("ok");

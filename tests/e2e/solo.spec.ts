@@ -209,8 +209,10 @@ test("a broken link shows an error and offers a new run", async ({ server, page 
 });
 
 test("the map renders before the simulation Worker responds", async ({ server, page }) => {
-  // Stall the Worker's script.
-  await page.route(/desk-worker/, () => {});
+  // A Worker that receives nothing never responds.
+  await page.addInitScript(() => {
+    Worker.prototype.postMessage = () => {};
+  });
   await page.goto(`${server.origin}/solo`);
   await expect(page.getByRole("group", { name: "Frankfurt", exact: true })).toHaveText(/primary/);
   await expect(page.getByRole("button", { name: /^Frankfurt/ })).toBeVisible();
