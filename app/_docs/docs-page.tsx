@@ -1,27 +1,24 @@
-import { proseLook } from "./markdown";
-import { addressOf, topicNames, topics } from "./topics";
+import { DocsNav } from "./docs-nav";
+import type { RenderedPage } from "./render";
+import { proseClasses } from "./styles";
 
-/** A page of the docs: one column of text, and the way to the others. */
-export function DocsPage({ html }: { readonly html: string }) {
+export function DocsPage({ page }: { readonly page: RenderedPage }) {
   return (
-    <div className="mx-auto w-full max-w-3xl px-4 pb-20 sm:px-6">
-      <nav aria-label="Docs" className="flex flex-wrap gap-x-4 pt-5">
-        {topicNames.map((name) => (
-          <a
-            key={name}
-            href={addressOf(name)}
-            className="py-1 text-muted underline-offset-4 hover:text-text hover:underline"
-          >
-            {topics[name].title}
+    <div className="mx-auto w-full max-w-3xl px-4 pb-20 sm:px-6 lg:flex lg:max-w-[68rem] lg:gap-10">
+      <DocsNav currentTopic={page.topic} />
+      <main className="min-w-0 flex-1">
+        {/* `followSectionLinks` follows these links. Without JavaScript, `:target` shows the reader the right one. */}
+        {Object.entries(page.movedSections).map(([id, url]) => (
+          <a key={id} id={id} href={url} data-moved className="hidden pt-8 underline target:block">
+            This section has moved to another page.
           </a>
         ))}
-      </nav>
-
-      <main
-        className={proseLook}
-        // biome-ignore lint/security/noDangerouslySetInnerHtml: made of the repository's own files, when pages are built.
-        dangerouslySetInnerHTML={{ __html: html }}
-      />
+        <div
+          className={proseClasses}
+          // biome-ignore lint/security/noDangerouslySetInnerHtml: rendered from the repository's own files at build time.
+          dangerouslySetInnerHTML={{ __html: page.html }}
+        />
+      </main>
     </div>
   );
 }

@@ -1,8 +1,8 @@
 import { trimLink } from "../_kit/trim-link";
 
 /**
- * Scrolls to the section in the URL's fragment where the browser does not: after trailing punctuation, or, in older
- * browsers, inside a closed `<details>`. Returns an unsubscribe function.
+ * Handles the URL fragments that the browser cannot: a section that has moved to another page, or an anchor with
+ * trailing punctuation. Returns an unsubscribe function.
  */
 export function followSectionLinks(): () => void {
   showLinkedSection();
@@ -14,7 +14,6 @@ function showLinkedSection(): void {
   const fragment = location.hash.slice(1);
   const target = document.getElementById(trimLink(fragment));
   if (target === null) return;
-  const closed = target.closest("details:not([open])");
-  closed?.setAttribute("open", "");
-  if (closed !== null || target.id !== fragment) target.scrollIntoView();
+  if (target instanceof HTMLAnchorElement && target.hasAttribute("data-moved")) location.replace(target.href);
+  else if (target.id !== fragment) target.scrollIntoView();
 }

@@ -1,12 +1,33 @@
-import { withTables } from "./made/tables";
-import { folded, htmlOf } from "./markdown";
-import { readDocs, type Topic, topicNames, topics } from "./topics";
+import { must } from "@/lib/kernel/assert";
+import { presets } from "@/lib/scenario/presets/all";
+import { readDocsFile } from "./docs-folder";
+import { presetPage } from "./generated/presets";
+import { fillGeneratedTables } from "./generated/tables";
+import { renderMarkdown } from "./markdown";
+import { type MovedSections, movedSectionsByTopic } from "./moved-sections";
+import { topicFile, topicNames } from "./topics";
 
-/** The HTML of every docs page. */
-export function renderDocs(): Readonly<Record<Topic, string>> {
-  const pages = topicNames.map((topic) => {
-    const html = htmlOf(withTables(readDocs(topics[topic].file)));
-    return [topic, topic === "presets" ? folded(html) : html];
-  });
-  return Object.fromEntries(pages);
+export type RenderedPage = {
+  /** The path below /docs. */
+  readonly topic: string;
+  readonly title: string;
+  readonly html: string;
+  readonly movedSections: MovedSections;
+};
+
+/** The Markdown of every page, with its generated parts up to date. */
+export function docsSources(): readonly { readonly topic: string; readonly markdown: string }[] {
+  return [
+    ...topicNames.map((topic) => ({ topic, markdown: fillGeneratedTables(readDocsFile(topicFile(topic))) })),
+    ...presets.map((preset) => ({ topic: `presets/${preset.name}`, markdown: presetPage(preset) })),
+  ];
+}
+
+export function renderDocs(): readonly RenderedPage[] {
+  return docsSources().map(({ topic, markdown }) => ({
+    topic,
+    title: must(/^# (.+)$/m.exec(markdown)?.[1], `a title in ${topicFile(topic)}`),
+    html: renderMarkdown(markdown, topic),
+    movedSections: movedSectionsByTopic[topic] ?? {},
+  }));
 }

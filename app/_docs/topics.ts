@@ -1,26 +1,49 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-
-/**
- * The pages of the docs, by their addresses below /docs. Each is a file of Markdown in `app/docs`, which a code host
- * shows as well.
- */
-export const topics = {
-  "": { file: "README.md", title: "Overview" },
-  "hands-on": { file: "hands-on.md", title: "Hands-on faults" },
-  glossary: { file: "glossary.md", title: "Glossary" },
-  presets: { file: "presets.md", title: "Presets" },
-  merging: { file: "merging.md", title: "Merging" },
-  scripting: { file: "scripting.md", title: "Scripting" },
-  operating: { file: "operating.md", title: "Deployment" },
-  failover: { file: "failover.md", title: "Server failover" },
-  privacy: { file: "privacy.md", title: "Privacy and browsers" },
+/** The manual's navigation: each reader's pages, as titles by path below /docs. */
+export const topicsByReader = {
+  Teachers: {
+    teaching: "Running a class",
+    lessons: "Bundled lessons",
+    "hands-on": "Hands-on faults",
+    results: "Takeaways and reports",
+    moderation: "Removing student text",
+    "no-lesson": "Lab without a lesson",
+    "lesson-editor": "Lesson editor",
+    "lesson-format": "Lesson format",
+  },
+  Students: {
+    joining: "Joining a class",
+    sandbox: "Studying alone",
+    merging: "Merge rules",
+    "merge-functions": "Merge functions",
+    presets: "Systems compared",
+    glossary: "Glossary",
+  },
+  Operators: {
+    operating: "Deployment",
+    settings: "Settings",
+    monitoring: "Monitoring",
+    backup: "Backup and upgrade",
+    failover: "Server failover",
+    export: "Static export",
+    privacy: "Privacy",
+    browsers: "Browsers",
+    performance: "Performance",
+  },
+  Contributors: {
+    contributing: "Contributing",
+    scripting: "Browser scripting",
+    http: "HTTP API",
+    commands: "Commands and faults",
+    simulator: "Simulator",
+    checker: "History checker",
+    errors: "Operation errors",
+  },
 } as const;
-export type Topic = keyof typeof topics;
-export const topicNames = Object.keys(topics) as Topic[];
 
-export const addressOf = (topic: Topic) => (topic === "" ? "/docs" : `/docs/${topic}`);
+/** The overview ("") and every page in the navigation. The generated system pages are not listed here. */
+export const topicNames = ["", ...Object.values(topicsByReader).flatMap((titles) => Object.keys(titles))];
 
-/** Where the Markdown is, and what it shows. Read when the pages are built: the package has none of it. */
-const folder = join(process.cwd(), "app", "docs");
-export const readDocs = (file: string) => readFileSync(join(folder, file), "utf8");
+export const topicUrl = (topic: string) => (topic === "" ? "/docs" : `/docs/${topic}`);
+
+/** The overview is a README so that code hosts show it as the folder's index. */
+export const topicFile = (topic: string) => `${topic || "README"}.md`;

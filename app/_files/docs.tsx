@@ -1,7 +1,7 @@
 import { renderToStaticMarkup } from "react-dom/server";
 import { DocsPage } from "../_docs/docs-page";
 import { renderDocs } from "../_docs/render";
-import { addressOf, topicNames } from "../_docs/topics";
+import { topicUrl } from "../_docs/topics";
 import { SiteNav } from "../_kit/site-nav";
 import { ExportHome } from "./home";
 
@@ -12,15 +12,14 @@ export const home = renderToStaticMarkup(
   </>,
 );
 
-const html = renderDocs();
-
-/** Every page of the docs as the HTML of its body, by the folder that it goes to. */
-export const docs: readonly (readonly [folder: string, body: string])[] = topicNames.map((topic) => [
-  addressOf(topic).slice(1),
-  renderToStaticMarkup(
+/** Every docs page as static HTML, with its path in the export. */
+export const docs = renderDocs().map((page) => ({
+  path: topicUrl(page.topic).slice(1),
+  title: page.title,
+  body: renderToStaticMarkup(
     <>
       <SiteNav section="docs" />
-      <DocsPage html={html[topic]} />
+      <DocsPage page={page} />
     </>,
   ),
-]);
+}));

@@ -28,6 +28,10 @@ export function pageAt(name: "" | "solo" | "replay" | "merge" | "docs" | "news")
   return root === "" ? "" : `${root}${name}${name === "" ? "" : "/"}index.html`;
 }
 
+/** A system's page in the docs. */
+export const presetDocsAt = (preset: string): string =>
+  root === null ? `/docs/presets/${preset}` : root === "" ? "" : `${root}docs/presets/${preset}/index.html`;
+
 /** The URL of a real outage's page. */
 export const outageAt = (id: string): string =>
   root === null ? `/news/${id}` : root === "" ? "" : `${root}news/${id}.html`;

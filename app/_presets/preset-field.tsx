@@ -1,5 +1,6 @@
 import { presets } from "@/lib/scenario/presets/all";
 import { SelectField } from "../_kit/field";
+import { presetDocsAt } from "../_kit/pages";
 import { groupsBy, whoWrites } from "./questions";
 
 /** Presets grouped by replication mode. */
@@ -40,12 +41,7 @@ export function PresetWords({ name }: { readonly name: string }) {
     <>
       <p className="mt-2 text-note text-muted">{preset.paragraph}</p>
       <p className="mt-1 text-note">
-        <a
-          className="underline underline-offset-4"
-          href={`/docs/presets#${name}`}
-          target="_blank"
-          rel="noopener"
-        >
+        <a className="underline underline-offset-4" href={presetDocsAt(name)} target="_blank" rel="noopener">
           How this model compares with the real system
         </a>
       </p>

@@ -4,6 +4,7 @@ import { type ReactNode, useId, useState } from "react";
 import type { Cluster } from "@/lib/protocol/cluster";
 import type { City } from "@/lib/scenario/cities";
 import { presetOf } from "@/lib/scenario/preset-of";
+import { presetDocsAt } from "../_kit/pages";
 import { PhraseButton, stopOf } from "../_kit/phrase";
 import { FindSystem, type Wanted } from "../_presets/find-system";
 import { whoWrites } from "../_presets/questions";
@@ -98,7 +99,7 @@ export function Workbench({
           {preset !== null && (
             <p className="text-base">
               <a
-                href={`/docs/presets#${preset}`}
+                href={presetDocsAt(preset)}
                 target="_blank"
                 rel="noopener"
                 className="underline underline-offset-4"

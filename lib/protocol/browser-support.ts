@@ -16,7 +16,7 @@ const required = [
 export function browserCheckScript(noticeUrl: string): string {
   return `(function () {
   try { if (${required.join(" && ")}) return; } catch (missing) {}
-  if (/^\\/docs(\\/[\\w-]+)?$/.test(location.pathname)) return;
+  if (/^\\/docs(\\/[\\w-]+)*$/.test(location.pathname)) return;
   if (window.stop) window.stop();
   location.replace(${JSON.stringify(noticeUrl)});
 })();`;

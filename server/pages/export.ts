@@ -48,9 +48,9 @@ async function writeSite(folder: string, address: string): Promise<void> {
   write(folder, "merge", { title: "Write your own merge", body: pageOf("merge") });
   await writeNews(folder, address === "" ? "" : `${address.replace(/\/$/, "")}/news/`, pageOf);
   const { home, docs } = await staticPages();
-  for (const [name, body] of docs) {
-    const head = `<script type="module" src="${rootFrom(name)}files/docs-links.js"></script>\n`;
-    write(folder, name, { title: "Docs", body, head });
+  for (const { path, title, body } of docs) {
+    const head = `<script type="module" src="${rootFrom(path)}files/docs-links.js"></script>\n`;
+    write(folder, path, { title, body, head });
   }
   copyFileSync(join(root, "public", "old-browser.html"), join(files, "old-browser.html"));
   writeFileSync(join(folder, "solo", "one-file.html"), await oneFile());
@@ -90,7 +90,7 @@ async function writeNews(folder: string, address: string, pageOf: ReturnType<typ
 }
 
 /** The pages that are plain HTML. */
-type StaticPages = { readonly home: string; readonly docs: readonly (readonly [string, string])[] };
+type StaticPages = { readonly home: string; readonly docs: readonly (Page & { readonly path: string })[] };
 
 async function staticPages(): Promise<StaticPages> {
   const outfile = join(root, "node_modules", ".cache", "faultline-docs.mjs");

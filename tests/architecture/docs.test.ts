@@ -1,29 +1,33 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, normalize } from "node:path";
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { withTables } from "../../app/_docs/made/tables";
-import { htmlOf } from "../../app/_docs/markdown";
-import { topicNames, topics } from "../../app/_docs/topics";
+import { docsFolder, readDocsFile } from "../../app/_docs/docs-folder";
+import { docsSources, renderDocs } from "../../app/_docs/render";
+import { topicFile, topicNames, topicUrl } from "../../app/_docs/topics";
 import { SiteIcon } from "../../app/_site/site-mark";
 import { type SiteState, stateWords } from "../../app/_site/site-state";
+import { lessonSchema, placeNames } from "../../lib/lesson/schema";
+import { measureNames } from "../../lib/protocol/lab/measures";
+import { statusOf } from "../../server/api-error";
+import publishedAnchors from "./published-docs-anchors.json";
 
-const folder = join(process.cwd(), "app", "docs");
-const files = topicNames.map((name) => topics[name].file);
-const textOf = (file: string) => readFileSync(join(folder, file), "utf8");
+const sources = docsSources();
+const pages = renderDocs();
+const files = sources.map(({ topic }) => topicFile(topic));
+const listFiles = (directory: string) => readdirSync(directory, { recursive: true, encoding: "utf8" });
 const states = Object.keys(stateWords) as SiteState[];
-const hint = "`npm run docs` writes it anew";
+const hint = "run `npm run docs` to regenerate it";
 
-/** Our own colours, light and dark, where no page lends any. */
+/** The theme's colours, for SVG files that are viewed outside the app. */
 const colours = new Map(
   [...readFileSync("app/globals.css", "utf8").matchAll(/^ {2}--([\w-]+): (light-dark\(.*?\));$/gm)]
     .reverse()
     .map(([, name = "", value = ""]) => [name, value]),
 );
 
-/** A shape as a file of its own. */
-function drawn(state: SiteState): string {
+function standaloneSvg(state: SiteState): string {
   const svg = renderToStaticMarkup(createElement(SiteIcon, { state, className: "site" }));
   const classes = new Set(svg.match(/(?<=[" ])(?:fill|stroke)-[a-z-]+(?=[" ])/g));
   const rules = [...classes].map((name) => {
@@ -34,34 +38,88 @@ function drawn(state: SiteState): string {
   return `${svg.replace(/<svg (.*?)>/, `<svg xmlns="http://www.w3.org/2000/svg" width="36" $1>\n<style>${style}</style>\n`)}\n`;
 }
 
-test.each(files)("what %s says of the code is what the code says", async (file) => {
-  await expect(withTables(textOf(file)), hint).toMatchFileSnapshot(join(folder, file));
+/** Whether a docs URL reaches a rendered page and anchor, following moved sections. */
+function resolves(url: string): boolean {
+  const [path, anchor] = url.split("#");
+  const page = pages.find(({ topic }) => topicUrl(topic) === path);
+  if (page === undefined) return false;
+  if (anchor === undefined) return true;
+  const movedTo = page.movedSections[anchor];
+  return movedTo === undefined ? page.html.includes(` id="${anchor}"`) : resolves(movedTo);
+}
+
+test.each(sources)("the generated content of $topic is up to date", async ({ topic, markdown }) => {
+  await expect(markdown, hint).toMatchFileSnapshot(join(docsFolder, topicFile(topic)));
 });
 
-test.each(files)("a page can be made of %s, and an address in an example is no link", (file) => {
-  const html = htmlOf(textOf(file));
-  expect(html).toContain("<h1>");
-  expect(html).not.toMatch(/href="[a-z]+:/);
+test.each(pages)(
+  "$title has one main heading, unique ids and only working internal links",
+  ({ html, movedSections }) => {
+    expect(html.match(/<h1>/g)).toHaveLength(1);
+    const ids = [...(html.match(/(?<= id=")[^"]+/g) ?? []), ...Object.keys(movedSections)];
+    expect(ids).toEqual([...new Set(ids)]);
+    expect(html).not.toMatch(/href="[^/#]/);
+    const links = [...(html.match(/(?<=href=")\/docs[^"]*/g) ?? []), ...Object.values(movedSections)];
+    expect(links.filter((url) => !resolves(url))).toEqual([]);
+  },
+);
+
+test("every Markdown file in the docs is served", () => {
+  const served = files.map((file) => normalize(file));
+  expect(listFiles(docsFolder).filter((file) => file.endsWith(".md") && !served.includes(file))).toEqual([]);
 });
 
-test.each(states)("the docs draw a %s as the pages do", async (state) => {
-  await expect(drawn(state), hint).toMatchFileSnapshot(join(folder, "shapes", `${state}.svg`));
+test.each(Object.entries(publishedAnchors))("every published link to %s still works", (path, anchors) => {
+  const urls = [path, ...anchors.map((anchor) => `${path}#${anchor}`)];
+  expect(urls.filter((url) => !resolves(url))).toEqual([]);
 });
 
-test("every link of README and docs leads somewhere", () => {
-  const placesOf = (path: string) =>
+test("the HTTP reference lists exactly the routes that the server declares", () => {
+  const declared = listFiles("server")
+    .filter((file) => file.endsWith(".ts"))
+    .flatMap((file) => [
+      ...readFileSync(join("server", file), "utf8").matchAll(/method: "(\w+)",\s+path: "(.+?)"/g),
+    ])
+    .map(
+      ([, method, path = ""]) => `${method} ${path.replaceAll(/:(\w+)/g, (_, name) => name.toUpperCase())}`,
+    );
+  const documented = readDocsFile("http.md").match(/(?<=`)[A-Z]+ \/[^`]+/g);
+  expect(documented?.toSorted()).toEqual(declared.toSorted());
+});
+
+test("the HTTP reference gives the status of every error code", () => {
+  const reference = readDocsFile("http.md");
+  for (const [code, status] of Object.entries(statusOf))
+    expect(reference).toContain(`\`${code}\` | ${status}:`);
+});
+
+test("the lesson reference covers every lesson field, act field, placeholder and metric", () => {
+  const fields = Object.keys({ ...lessonSchema.shape, ...lessonSchema.shape.acts.def.element.shape });
+  const reference = readDocsFile("lesson-format.md").replaceAll("?`", "`");
+  const names = [...fields, ...placeNames, ...measureNames];
+  expect(names.filter((name) => !reference.includes(`\`${name}\``))).toEqual([]);
+});
+
+test.each(states)("the %s symbol in the docs matches the app's", async (state) => {
+  await expect(standaloneSvg(state), hint).toMatchFileSnapshot(join(docsFolder, "shapes", `${state}.svg`));
+});
+
+test("every Markdown link points to an existing file and anchor", () => {
+  const anchorsIn = (path: string) =>
     [...readFileSync(path, "utf8").matchAll(/<a id="([\w-]+)">/g)].map(([, id]) => id);
   const dead = [
-    ...["README.md", "lib/ARCHITECTURE.md", "lib/ADDING.md"].map((file) => join(process.cwd(), file)),
-    ...files.map((file) => join(folder, file)),
+    ...["README.md", "lib/ARCHITECTURE.md", "lib/ADDING.md", "lib/GROWTH.md"].map((file) =>
+      join(process.cwd(), file),
+    ),
+    ...topicNames.map((topic) => join(docsFolder, topicFile(topic))),
   ].flatMap((from) =>
     [...readFileSync(from, "utf8").matchAll(/\]\(([^)\s]+)\)/g)].flatMap(([, link = ""]) => {
       // The glossary's own test checks its examples.
       if (/^\/(solo\?|news\/)/.test(link)) return [];
-      const [path = "", place] = link.split("#");
+      const [path = "", anchor] = link.split("#");
       const to = path === "" ? from : join(from, "..", path);
-      const isThere = existsSync(to) && (place === undefined || placesOf(to).includes(place));
-      return isThere ? [] : [`${from}: ${link}`];
+      const exists = existsSync(to) && (anchor === undefined || anchorsIn(to).includes(anchor));
+      return exists ? [] : [`${from}: ${link}`];
     }),
   );
   expect(dead).toEqual([]);
@@ -69,14 +127,19 @@ test("every link of README and docs leads somewhere", () => {
 
 test("the guides to the source name only files that exist", () => {
   const source = ["lib", "app", "server", "tests"].flatMap((top) =>
-    readdirSync(top, { recursive: true, encoding: "utf8" }).map((path) => join("/", top, path)),
+    listFiles(top).map((path) => join("/", top, path)),
   );
-  const gone = ["lib/ARCHITECTURE.md", "lib/ADDING.md"].flatMap((guide) =>
+  const missing = [
+    "lib/ARCHITECTURE.md",
+    "lib/ADDING.md",
+    "lib/GROWTH.md",
+    "app/docs/contributing.md",
+  ].flatMap((guide) =>
     [...readFileSync(guide, "utf8").matchAll(/`([\w./-]+\.(?:tsx?|js|md))`/g)]
       .map(([, name = ""]) => name)
-      // One that is yet to be written.
+      // NAME marks a file that the reader is told to create.
       .filter((name) => !name.includes("NAME") && !source.some((path) => path.endsWith(`/${name}`)))
       .map((name) => `${guide}: ${name}`),
   );
-  expect(gone).toEqual([]);
+  expect(missing).toEqual([]);
 });

@@ -1,24 +1,44 @@
 import { expect } from "@playwright/test";
 import { test } from "./story";
 
-test("the presets are a line each; a link to one leads there and opens it, and on paper all are open", async ({
+test("on a phone, the contents menu leads to the comparison table and a system's page", async ({
   server,
   page,
 }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto(`${server.origin}/docs/presets`);
-  const etcd = page.getByText("etcd, Raft", { exact: true }).last();
-  const about = page.locator("#etcd-raft > p").first();
-  await expect(etcd).toBeVisible();
-  await expect(about).toBeHidden();
-  const screens = await page.evaluate(() => document.documentElement.scrollHeight / innerHeight);
-  expect(screens).toBeLessThan(6);
+  await page.setViewportSize({ width: 320, height: 640 });
+  await page.goto(`${server.origin}/docs`);
+  const title = page.getByRole("heading", { level: 1 });
+  const nav = page.getByRole("navigation", { name: "Docs" });
+  const pageWidth = () => page.evaluate(() => document.documentElement.scrollWidth);
+  await expect(title).toBeInViewport();
+  await nav.getByText("Contents").click();
+  await nav.getByRole("list", { name: "Students" }).getByRole("link", { name: "Systems compared" }).click();
+  await expect(title).toHaveText("Systems compared");
+  await expect.poll(pageWidth).toBe(320);
+  await page.getByRole("link", { name: "etcd, Raft" }).click();
+  await expect(title).toHaveText("etcd, Raft");
+  await expect.poll(pageWidth).toBe(320);
+
+  const source = page.locator("main details li").first();
+  await expect(source).toBeHidden();
   await page.emulateMedia({ media: "print" });
-  await expect(about).toBeVisible();
-  await page.emulateMedia({ media: "screen" });
-  await page.goto("about:blank");
-  await page.goto(`${server.origin}/docs/presets#etcd-raft`);
-  await expect(about).toBeInViewport();
-  await expect(etcd).toBeInViewport({ ratio: 1 });
-  await expect(page.locator("#kafka > p").first()).toBeHidden();
+  await expect(source).toBeVisible();
+  await expect(nav).toBeHidden();
+});
+
+test("a link to a moved section redirects, and Back skips the old page", async ({ server, page }) => {
+  await page.goto(`${server.origin}/docs`);
+  await page.goto(`${server.origin}/docs/operating#upgrade`, { waitUntil: "commit" });
+  await expect(page).toHaveURL(`${server.origin}/docs/backup#upgrade`);
+  await expect(page.locator("h2#upgrade")).toBeInViewport();
+  await page.goBack();
+  await expect(page).toHaveURL(`${server.origin}/docs`);
+});
+
+test("without JavaScript, a moved section shows a link to its new page", async ({ server, browser }) => {
+  const page = await browser.newPage({ javaScriptEnabled: false });
+  await page.goto(`${server.origin}/docs/scripting#http`);
+  await page.getByRole("link", { name: "This section has moved" }).click();
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("HTTP API");
+  await page.close();
 });

@@ -8,50 +8,50 @@ import { type CreatedLab, createLab, type LabServer, startLabServer } from "./la
 import { test } from "./story";
 import { meshed, openClass } from "./tabs";
 
-// Each opens a class, and one asks two more systems what they would have made of a run.
+// These tests open whole classes, and one also runs a comparison of systems.
 test.describe.configure({ timeout: 300_000 });
 
-/** A listing of the docs, as whoever copies it gets it. */
-async function listing(page: Page, label: string): Promise<string> {
+/** The text of the code block with this label. */
+async function codeBlock(page: Page, label: string): Promise<string> {
   return (await page.getByRole("region", { name: label, exact: true }).textContent()) ?? "";
 }
 
-/** What stands in the README between three ticks, in its order, from the section on. */
-function listingsOfReadme(section: string, language: string): readonly string[] {
+/** The code blocks of one language in a README section. */
+function readmeCodeBlocks(section: string, language: string): readonly string[] {
   const [, text = ""] = readFileSync("README.md", "utf8").split(`\n## ${section}\n`);
   const [own = ""] = text.split("\n## ");
   return [...own.matchAll(new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, "gs"))].map(([, code = ""]) => code);
 }
 
-/** Commands may go on over several lines. */
+/** Splits a shell example into commands, joining continuation lines. */
 const commandsIn = (text: string) =>
   text
     .replaceAll("\\\n", " ")
     .split("\n")
     .filter((line) => line.trim() !== "" && !line.startsWith("#"));
 
-/** Runs commands of a shell, with what they leave a place for: the code and the key of a lab, or settings. */
-async function answers(
+/** Runs each command with placeholders such as CODE and KEY filled in, and returns their output. */
+async function runShell(
   server: LabServer,
   commands: readonly string[],
-  places: Readonly<Record<string, string>> = {},
+  placeholders: Readonly<Record<string, string>> = {},
 ): Promise<string[]> {
-  const found: string[] = [];
+  const outputs: string[] = [];
   for (const command of commands) {
-    const own = Object.entries(places).reduce(
+    const own = Object.entries(placeholders).reduce(
       (text, [name, value]) => text.replaceAll(new RegExp(`(?<![$\\w])${name}\\b`, "g"), value),
       command.replaceAll("localhost:3000", `localhost:${server.port}`),
     );
-    const env = { ...process.env, ...places };
+    const env = { ...process.env, ...placeholders };
     const { stdout } = await promisify(execFile)("sh", ["-c", own], { env, maxBuffer: 1e8 });
     expect(stdout, command).not.toMatch(/^(\{"error"|$)/);
-    found.push(stdout);
+    outputs.push(stdout);
   }
-  return found;
+  return outputs;
 }
 
-/** Types a listing into the developer tools, line by line, and holds each answer against the comment beside it. */
-async function typed(page: Page, text: string): Promise<readonly unknown[]> {
+/** Evaluates an example line by line, and compares each result with the comment beside it. */
+async function runInDevTools(page: Page, text: string): Promise<readonly unknown[]> {
   const tools = await page.context().newCDPSession(page);
   async function evaluate(expression: string) {
     const options = { replMode: true, awaitPromise: true, returnByValue: true };
@@ -62,87 +62,82 @@ async function typed(page: Page, text: string): Promise<readonly unknown[]> {
     const { result, exceptionDetails } = await evaluate(line);
     expect(exceptionDetails?.exception?.description, line).toBeUndefined();
     const [, comment = ""] = line.split("// ");
-    // A comment in words is no value.
-    const said = await evaluate(`(${comment.replace(", …", "")})`);
-    if (said.exceptionDetails === undefined) expect(result.value, line).toEqual(alike(said.result.value));
+    // A prose comment does not parse, so it asserts nothing.
+    const documented = await evaluate(`(${comment.replace(", …", "")})`);
+    if (documented.exceptionDetails === undefined)
+      expect(result.value, line).toEqual(toMatcher(documented.result.value));
     values.push(result.value);
   }
   await tools.detach();
   return values;
 }
 
-/** Numbers are what was measured, and dots what is left out; all else is as it is said. */
-function alike(said: unknown): unknown {
-  if (typeof said === "number") return expect.any(Number);
-  if (said === "…") return expect.any(String);
-  if (Array.isArray(said)) return expect.arrayContaining(said.map(alike));
-  if (typeof said !== "object" || said === null) return said;
-  return Object.fromEntries(Object.entries(said).map(([name, value]) => [name, alike(value)]));
+/** A number matches any number and "…" any string. Other values must be equal. */
+function toMatcher(documented: unknown): unknown {
+  if (typeof documented === "number") return expect.any(Number);
+  if (documented === "…") return expect.any(String);
+  if (Array.isArray(documented)) return expect.arrayContaining(documented.map(toMatcher));
+  if (typeof documented !== "object" || documented === null) return documented;
+  return Object.fromEntries(Object.entries(documented).map(([name, value]) => [name, toMatcher(value)]));
 }
 
 type Examples = { readonly http: string; readonly seat: readonly string[]; readonly console: string };
 
-/** Every example in the lab that the first command creates, with a class of three and its console. */
+/** Runs the examples in the lab that the first HTTP command creates, with three seats and a console. */
 async function runAll(page: Page, server: LabServer, { http, seat, console }: Examples): Promise<void> {
   const [create = "", ...others] = commandsIn(http);
-  const [created = ""] = await answers(server, [create]);
+  const [created = ""] = await runShell(server, [create]);
   const lab = JSON.parse(created) as CreatedLab;
   const tabs = await openClass(page.context(), server, lab, 3);
   await meshed(tabs);
   await page.goto(lab.consoleUrl);
   await page.waitForFunction(() => "faultline" in window);
-  for (const text of seat) await typed(tabs[1]?.page ?? page, text);
-  expect(await typed(page, console)).not.toContainEqual(expect.objectContaining({ ok: false }));
-  await answers(server, others, { CODE: lab.code, KEY: lab.key });
+  for (const text of seat) await runInDevTools(tabs[1]?.page ?? page, text);
+  expect(await runInDevTools(page, console)).not.toContainEqual(expect.objectContaining({ ok: false }));
+  await runShell(server, others, { CODE: lab.code, KEY: lab.key });
 }
 
-test("the README's scripts run as they stand there, in the lab that they create", async ({
-  page,
-  server,
-}) => {
-  const [http = ""] = listingsOfReadme("Script it", "sh");
-  await runAll(page, server, { http, seat: listingsOfReadme("Script it", "js"), console: "" });
+test("the README's scripts run as written", async ({ page, server }) => {
+  const [http = ""] = readmeCodeBlocks("Script it", "sh");
+  await runAll(page, server, { http, seat: readmeCodeBlocks("Script it", "js"), console: "" });
 });
 
-test("the examples of the docs run as they stand there, in the lab that they create", async ({
-  page,
-  server,
-}) => {
+test("the scripting and HTTP examples run as written", async ({ page, server }) => {
+  await page.goto(`${server.origin}/docs/http`);
+  const http = await codeBlock(page, "Example: HTTP");
   await page.goto(`${server.origin}/docs/scripting`);
-  const [http, seat, load, console, alone] = await Promise.all(
-    ["HTTP", "a seat", "load", "the console", "alone"].map((name) => listing(page, `Example: ${name}`)),
+  const [seat, load, console, alone] = await Promise.all(
+    ["a seat", "load", "the console", "alone"].map((name) => codeBlock(page, `Example: ${name}`)),
   );
-  await runAll(page, server, { http: http ?? "", seat: [seat ?? "", load ?? ""], console: console ?? "" });
+  await runAll(page, server, { http, seat: [seat ?? "", load ?? ""], console: console ?? "" });
   await page.goto(`${server.origin}/solo`);
   await page.waitForFunction(() => "faultline" in window);
-  expect((await typed(page, alone ?? "")).at(-1)).toHaveLength(2);
+  expect((await runInDevTools(page, alone ?? "")).at(-1)).toHaveLength(2);
 });
 
-test("whoever operates a server reads its figures and copies its labs by the commands of the docs", async ({
-  page,
-}) => {
+test("the documented metrics, backup and restore commands work", async ({ page }) => {
   const folder = mkdtempSync(join(tmpdir(), "faultline-examples-"));
   const settings = { METRICS_KEY: "k".repeat(32), DATA_DIR: join(folder, "data") };
   const server = await startLabServer(settings);
   const lab = await createLab(server, { preset: "postgres-sync" });
-  await page.goto(`${server.origin}/docs/operating`);
-  const [metrics = "", copies = ""] = await Promise.all(
-    ["Reading the metrics", "Commands for a backup"].map((name) => listing(page, name)),
-  );
-  // The installed program has a name of its own.
+  await page.goto(`${server.origin}/docs/monitoring`);
+  const metrics = await codeBlock(page, "Reading the metrics");
+  await page.goto(`${server.origin}/docs/backup`);
+  const backupCommands = await codeBlock(page, "Commands for a backup");
+  // Stands in for the installed `faultline` command.
   const program = `faultline() { '${process.execPath}' dist/main.js "$@"; }; `;
-  const [backUp = "", restore = ""] = commandsIn(copies.replaceAll("/backups", folder)).map(
+  const [backUp = "", restore = ""] = commandsIn(backupCommands.replaceAll("/backups", folder)).map(
     (command) => program + command,
   );
-  const [figures] = await answers(server, [metrics], settings);
+  const [figures] = await runShell(server, [metrics], settings);
   expect(figures).toContain("faultline_labs");
-  expect(await answers(server, [backUp], settings)).toEqual([expect.stringContaining("monday.db")]);
+  expect(await runShell(server, [backUp], settings)).toEqual([expect.stringContaining("monday.db")]);
   await fetch(`${server.origin}/api/labs/${lab.code}`, {
     method: "DELETE",
     headers: { authorization: `Bearer ${lab.key}` },
   });
   await server.kill();
-  await answers(server, [restore], settings);
+  await runShell(server, [restore], settings);
   await server.start();
   expect((await fetch(`${server.origin}/api/labs/${lab.code}`)).status).toBe(200);
   await server.close();

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, type Page, test } from "@playwright/test";
-import { addressOf, topicNames } from "../../app/_docs/topics";
+import { topicNames, topicUrl } from "../../app/_docs/topics";
 import { exportTo } from "../../server/pages/export";
 import { serveFiles } from "./file-server";
 
@@ -34,7 +34,8 @@ function strays(page: Page): readonly string[] {
 
 test("every exported page has the navigation bar and no dead link", async ({ page }) => {
   const links = new Set<string>();
-  for (const path of ["", "/solo", "/merge", "/replay", "/news", ...topicNames.map(addressOf)]) {
+  const docs = [...topicNames, "presets/etcd-raft"].map(topicUrl);
+  for (const path of ["", "/solo", "/merge", "/replay", "/news", ...docs]) {
     await page.goto(new URL(`.${path}/index.html`, root).href);
     await expect(page.getByRole("navigation", { name: "Main" }), path).toBeVisible();
     const found = await page.evaluate(() =>
@@ -48,8 +49,12 @@ test("every exported page has the navigation bar and no dead link", async ({ pag
   expect(
     [...links].filter((link) => !link.startsWith(root) || !existsSync(join(folder, link.slice(root.length)))),
   ).toEqual([]);
-  await page.goto(`${root}docs/presets/index.html#etcd-raft.`);
-  await expect(page.locator("#etcd-raft")).toBeInViewport();
+  await page.goto(`${root}docs/presets/index.html#etcd-raft.`, { waitUntil: "commit" });
+  await expect(page).toHaveURL(`${root}docs/presets/etcd-raft/index.html`);
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("etcd, Raft");
+  await page.goto(`${root}docs/operating/index.html#upgrade`, { waitUntil: "commit" });
+  await expect(page).toHaveURL(`${root}docs/backup/index.html#upgrade`);
+  await expect(page.locator("h2#upgrade")).toBeInViewport();
 });
 
 test("the exported sandbox runs under any base path and saves a page that works offline", async ({
@@ -122,7 +127,7 @@ test("the sample class replays without a lab server, explains its losses and com
   await page.goto(`${root}docs/index.html`);
   await page.getByRole("navigation").getByRole("link", { name: "Hands-on faults" }).click();
   await expect(page).toHaveURL(`${root}docs/hands-on/index.html`);
-  await page.getByRole("link", { name: "Presets" }).click();
+  await page.getByRole("link", { name: "Systems compared" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
   expect(stray).toEqual([]);
 });

@@ -88,11 +88,13 @@ async function voteUntilSaved(seat: FirefoxPage): Promise<void> {
   }).toPass({ timeout: 40_000 });
 }
 
-test("Firefox: a link to a preset expands it and scrolls to it", async ({ server }) => {
-  const page = await firefox.open(`${server.origin}/docs/presets#etcd-raft`);
-  const top = "document.querySelector('#etcd-raft > p').getBoundingClientRect().top";
-  await expect.poll(() => page.read("document.querySelector('#etcd-raft').checkVisibility()")).toBe(true);
-  await expect.poll(() => page.read(`${top} > 0 && ${top} < innerHeight`)).toBe(true);
+test("Firefox: a preset's old anchor leads to its page", async ({ server }) => {
+  const page = await firefox.open(`${server.origin}/docs/presets`);
+  await page.read("location.hash = 'etcd-raft'");
+  // A read can throw while the page is being replaced.
+  await expect(async () => {
+    expect(await page.read("document.querySelector('h1').textContent")).toBe("etcd, Raft");
+  }).toPass({ timeout: 40_000 });
 });
 
 test("a merge function has the same result in Firefox, Chromium and Node", async ({ page, server }) => {

@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "@playwright/test";
-import { addressOf, topicNames } from "../../app/_docs/topics";
+import { topicNames, topicUrl } from "../../app/_docs/topics";
 import { createLab, reportToken } from "./lab-server";
 import { test } from "./story";
 
@@ -9,6 +9,7 @@ test("every page hydrates without errors, policy violations or external requests
   context,
   server,
 }) => {
+  test.slow();
   const lab = await createLab(server, { lesson: "hands-on" });
   const paths = [
     "/",
@@ -27,7 +28,8 @@ test("every page hydrates without errors, policy violations or external requests
     `/screen/${lab.code}`,
     `/report/${lab.code}#${reportToken(lab)}`,
     `/replay/${lab.code}#${lab.replayToken}`,
-    ...topicNames.map(addressOf),
+    ...topicNames.map(topicUrl),
+    "/docs/presets/etcd-raft",
   ];
   const problems: string[] = [];
   for (const path of paths) {

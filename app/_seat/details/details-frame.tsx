@@ -5,6 +5,7 @@ import { voiceOf } from "@/lib/scenario/presets/voices";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { LazyTerms } from "../../_glossary/lazy-terms";
 import { later } from "../../_kit/later";
+import { presetDocsAt } from "../../_kit/pages";
 import type { SiteState } from "../../_site/site-state";
 import { Me } from "../me";
 
@@ -76,7 +77,7 @@ export function ClusterLine({ pod }: { readonly pod: SeatPod }) {
           This cluster models{" "}
           <a
             className="underline underline-offset-4"
-            href={`/docs/presets#${pod.preset}`}
+            href={presetDocsAt(pod.preset)}
             target="_blank"
             rel="noopener"
           >

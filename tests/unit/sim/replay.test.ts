@@ -56,7 +56,7 @@ test("a replay shows the same primary, dead sites and lost writes as the live ru
 });
 
 test("the example scenario in the docs runs unchanged", () => {
-  const [, yaml = ""] = /```yaml[^\n]*\n(.*?)```/s.exec(readFileSync("app/docs/scripting.md", "utf8")) ?? [];
+  const [, yaml = ""] = /```yaml[^\n]*\n(.*?)```/s.exec(readFileSync("app/docs/simulator.md", "utf8")) ?? [];
   const found = opened(yaml);
   if (found.is !== "scenario") throw new Error(found.is);
   expect(createSoloRun(found.scenario, 10_000).result().lostWrites).toBe(1);

@@ -2,7 +2,7 @@
 import { useEffect } from "react";
 import { followSectionLinks } from "./linked-section";
 
-export function OpenLinkedSection() {
+export function FollowSectionLinks() {
   useEffect(followSectionLinks, []);
   return null;
 }

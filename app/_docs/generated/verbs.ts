@@ -4,8 +4,8 @@ import type { FaultName } from "@/lib/faults/fault";
 import { type CommandVerb, commandVerbSchema } from "@/lib/protocol/lab/command";
 import { code, table } from "./markdown";
 
-/** What verbs do that break and mend nothing; a fault says so itself. Their fields are read from the schema. */
-const others: Readonly<Record<Exclude<CommandVerb["do"], FaultName>, string>> = {
+/** Commands other than faults, which carry their own descriptions. */
+const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>, string>> = {
   op: 'Runs one operation and returns its result. `site` is the client\'s site, or "route" for an external client located in the city `home`.',
   promote: "Promotes this site to primary (manual failover).",
   failback: "Fails back to this site, making it the primary again.",
@@ -35,11 +35,13 @@ const others: Readonly<Record<Exclude<CommandVerb["do"], FaultName>, string>> = 
   go: "Resumes the lesson timer.",
 };
 
-function meaningOf(verb: CommandVerb["do"]): string {
-  return verb in others ? others[verb as keyof typeof others] : faultOf(verb as FaultName).means;
+function describeVerb(verb: CommandVerb["do"]): string {
+  return verb in commandDescriptions
+    ? commandDescriptions[verb as keyof typeof commandDescriptions]
+    : faultOf(verb as FaultName).means;
 }
 
-/** What of JSON Schema is read here. */
+/** The subset of JSON Schema that the table uses. */
 type Field = {
   readonly default?: unknown;
   readonly enum?: readonly string[];
@@ -53,23 +55,22 @@ type Fields = {
   readonly required: readonly string[];
 };
 
-/** Every verb that a console, a script or a scenario may use. */
+/** Every command, with its fields taken from the schema. */
 export function verbTable(): string {
   const verbs = commandVerbSchema.def.options.map(
     (option) => z.toJSONSchema(option, { io: "input", unrepresentable: "any" }) as unknown as Fields,
   );
   const rows = verbs.map(({ properties: { do: verb, ...fields }, required }) => [
     code(verb.const),
-    meaningOf(verb.const),
+    describeVerb(verb.const),
     Object.entries(fields)
-      .map(([name, field]) => `${code(required.includes(name) ? name : `${name}?`)}${valuesOf(field)}`)
+      .map(([name, field]) => `${code(required.includes(name) ? name : `${name}?`)}${allowedValues(field)}`)
       .join(", "),
   ]);
   return table(["Verb", "Description", "Fields"], rows);
 }
 
-/** The choices that there are, the one that is meant first where nobody says. */
-function valuesOf({ enum: names, minimum, maximum }: Field): string {
+function allowedValues({ enum: names, minimum, maximum }: Field): string {
   if (names !== undefined) return ` (${names.map((name) => `"${name}"`).join(", ")})`;
   return minimum === undefined || maximum === undefined ? "" : ` (${minimum} to ${maximum})`;
 }

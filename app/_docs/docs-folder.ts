@@ -1,0 +1,7 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+
+export const docsFolder = join(process.cwd(), "app", "docs");
+
+/** For build time only: the installed package contains no Markdown. */
+export const readDocsFile = (file: string) => readFileSync(join(docsFolder, file), "utf8");

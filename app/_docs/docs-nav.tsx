@@ -1,0 +1,49 @@
+import { topicsByReader, topicUrl } from "./topics";
+
+type Props = { readonly currentTopic: string };
+
+/** A sidebar on wide screens and a `<details>` on narrow ones. It needs no script: exported docs do not load React. */
+export function DocsNav({ currentTopic }: Props) {
+  return (
+    <nav aria-label="Docs" className="shrink-0 pt-4 text-base lg:w-52 lg:pt-8 print:hidden">
+      <details className="group rounded-lg border border-line bg-surface lg:hidden">
+        <summary className="px-4 py-3 font-medium">Contents</summary>
+        <div className="hidden px-1 pb-3 group-open:block sm:columns-2">
+          <Contents currentTopic={currentTopic} />
+        </div>
+      </details>
+      <div className="max-lg:hidden">
+        <Contents currentTopic={currentTopic} />
+      </div>
+    </nav>
+  );
+}
+
+function Contents({ currentTopic }: Props) {
+  // A system's page highlights the comparison page that it belongs to.
+  const [section] = currentTopic.split("/");
+  const link = (topic: string, title: string) => (
+    <a
+      href={topicUrl(topic)}
+      aria-current={topic === section ? "true" : undefined}
+      className="block rounded-lg px-3 py-2.5 text-muted hover:text-text aria-[current]:bg-sunken aria-[current]:font-medium aria-[current]:text-text lg:py-1"
+    >
+      {title}
+    </a>
+  );
+  return (
+    <>
+      {link("", "Overview")}
+      {Object.entries(topicsByReader).map(([reader, titles]) => (
+        <div key={reader} className="break-inside-avoid pt-4">
+          <p className="px-3 pb-1 font-semibold">{reader}</p>
+          <ul aria-label={reader}>
+            {Object.entries(titles).map(([topic, title]) => (
+              <li key={topic}>{link(topic, title)}</li>
+            ))}
+          </ul>
+        </div>
+      ))}
+    </>
+  );
+}

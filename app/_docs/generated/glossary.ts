@@ -1,0 +1,17 @@
+import { glossarySections } from "@/lib/glossary/glossary";
+import { exampleUrl, type Term } from "@/lib/glossary/term";
+import { escapeMarkdown, table } from "./markdown";
+
+export function glossaryTables(): string {
+  return glossarySections
+    .map(({ title, terms }) => `## ${title}\n\n${table(["Term", "Definition"], terms.map(termRow))}`)
+    .join("\n\n");
+}
+
+function termRow(term: Term): string[] {
+  const synonyms = term.synonyms.length > 0 ? `See also: ${escapeMarkdown(term.synonyms.join(", "))}. ` : "";
+  return [
+    `<a id="${term.id}"></a>${escapeMarkdown(term.name)}`,
+    `${escapeMarkdown(term.definition)} <small>${synonyms}[Watch an example](${exampleUrl(term, "/solo", (id) => `/news/${id}`)})</small>`,
+  ];
+}
